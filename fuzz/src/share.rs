@@ -3,7 +3,7 @@
 use recraft_share::library::LibraryRun;
 use recraft_share::origin::Origin;
 use recraft_share::text::{pack, read, unpack, write};
-use recraft_share::{BODY_MAX, Bad, Packing, Shared};
+use recraft_share::{BODY_MAX, LinkError, Packing, Shared};
 use recraft_sim::presets::{Preset, figure_3_script};
 
 /// How long an artificial run is played, and with how many steps. This checks that a user can play the run of
@@ -44,12 +44,12 @@ fn again(code: &[u8], story: &LibraryRun) {
         }
         // An earlier link contains only the name of its scenario. A new one contains the whole run, and can become too
         // long.
-        Err(bad) => assert_eq!(bad, Bad::TooLong),
+        Err(bad) => assert_eq!(bad, LinkError::TooLong),
     }
     play(&shared);
 }
 
-fn read_code(code: &[u8], story: &LibraryRun) -> Result<Shared, Bad> {
+fn read_code(code: &[u8], story: &LibraryRun) -> Result<Shared, LinkError> {
     Shared::read(code, std::slice::from_ref(story))
 }
 

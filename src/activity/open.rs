@@ -1,7 +1,7 @@
 //! The only door to the stage. It never has to ask, because it keeps what it replaces.
 
 use recraft_i18n::punctuation::signs;
-use recraft_lesson::{Beat, Link, Says};
+use recraft_lesson::{Beat, BeatText, Link};
 use recraft_scenario::library::Entry;
 use recraft_session::{Action, Session};
 
@@ -247,5 +247,5 @@ fn leads_to(session: &Session, to: &Activity) -> bool {
         _ => return false,
     };
     let later = card.lesson.script.beats.get(card.place..);
-    matches!(later, Some([Beat { says: Says::Caption { see, .. }, .. }, _, ..]) if see.contains(&link))
+    matches!(later, Some([Beat { says: BeatText::Caption { see, .. }, .. }, _, ..]) if see.contains(&link))
 }

@@ -8,7 +8,7 @@ use std::cell::RefCell;
 use recraft_protocol::table::Table;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::lanes;
-use recraft_scene::paint::{Brush, Dash, Face, Layer, Stroke, paint_layer};
+use recraft_scene::paint::{Brush, Dash, Font, Layer, Stroke, paint_layer};
 use recraft_scene::palette::{Ink, Theme, rgb};
 use recraft_scene::scene::{Align, Scene};
 use recraft_scene::spacetime::{self, Diagram};
@@ -213,7 +213,7 @@ impl Brush for CanvasBrush<'_> {
         }
     }
 
-    fn text(&mut self, text: &str, at: Point, face: Face) {
+    fn text(&mut self, text: &str, at: Point, face: Font) {
         // Font sizes are rounded to half pixels, so that there are only a few fonts.
         let font = ((face.size * 2.0).round() as u16, face.bold);
         if self.set.font != Some(font) {

@@ -1,7 +1,7 @@
 //! Compresses and decompresses with the browser (deflate, RFC 1951), which needs no extra code in the page.
 //! The browser's streams are asynchronous, so the result goes to a callback.
 
-use recraft_share::Bad;
+use recraft_share::LinkError;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::js_sys::{Array, Function, Reflect, Uint8Array, global};
@@ -18,14 +18,14 @@ pub enum Way {
 pub async fn unzip(bytes: &[u8], max: usize) -> Vec<u8> {
     let Some(reader) = reader("DecompressionStream", "gzip", bytes) else { return Vec::new() };
     let mut out = Vec::new();
-    if read(&reader, max, &mut out).await == Err(Bad::TooLong) {
+    if read(&reader, max, &mut out).await == Err(LinkError::TooLong) {
         out.clear();
     }
     out
 }
 
 /// Compresses or decompresses, and passes the result to `then`. The result can have at most `max` bytes.
-pub fn pack(way: Way, bytes: Vec<u8>, max: usize, then: impl FnOnce(Result<Vec<u8>, Bad>) + 'static) {
+pub fn pack(way: Way, bytes: Vec<u8>, max: usize, then: impl FnOnce(Result<Vec<u8>, LinkError>) + 'static) {
     spawn_local(async move {
         let name = match way {
             Way::Pack => "CompressionStream",
@@ -34,7 +34,7 @@ pub fn pack(way: Way, bytes: Vec<u8>, max: usize, then: impl FnOnce(Result<Vec<u
         let mut out = Vec::new();
         let made = match reader(name, "deflate-raw", &bytes) {
             Some(reader) => read(&reader, max, &mut out).await,
-            None => Err(Bad::Packed),
+            None => Err(LinkError::Packed),
         };
         then(made.map(|()| out));
     });
@@ -49,18 +49,18 @@ fn reader(name: &str, format: &str, bytes: &[u8]) -> Option<ReadableStreamDefaul
     blob.stream().pipe_through(stream.unchecked_ref::<ReadableWritablePair>()).get_reader().dyn_into().ok()
 }
 
-async fn read(reader: &ReadableStreamDefaultReader, max: usize, out: &mut Vec<u8>) -> Result<(), Bad> {
+async fn read(reader: &ReadableStreamDefaultReader, max: usize, out: &mut Vec<u8>) -> Result<(), LinkError> {
     let part = |step: &JsValue, name: &str| Reflect::get(step, &name.into()).unwrap_or(JsValue::UNDEFINED);
     loop {
-        let step = JsFuture::from(reader.read()).await.map_err(|_| Bad::Spoilt)?;
+        let step = JsFuture::from(reader.read()).await.map_err(|_| LinkError::Spoilt)?;
         if part(&step, "done").is_truthy() {
             return Ok(());
         }
-        let bytes = part(&step, "value").dyn_into::<Uint8Array>().map_err(|_| Bad::Spoilt)?;
+        let bytes = part(&step, "value").dyn_into::<Uint8Array>().map_err(|_| LinkError::Spoilt)?;
         if out.len() + bytes.length() as usize > max {
             // It does not matter whether this succeeds.
             drop(reader.cancel());
-            return Err(Bad::TooLong);
+            return Err(LinkError::TooLong);
         }
         out.extend(bytes.to_vec());
     }

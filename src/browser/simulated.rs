@@ -9,7 +9,7 @@
 use std::cell::RefCell;
 use std::sync::LazyLock;
 
-use recraft_share::Bad;
+use recraft_share::LinkError;
 use recraft_translations::scenarios::{COURSE, Translations, file};
 use recraft_worker::Program;
 use wasm_bindgen::{JsCast, JsValue};
@@ -157,8 +157,13 @@ pub fn reload() {
 }
 
 /// This browser has no compression.
-pub fn pack(_way: Way, _bytes: Vec<u8>, _max: usize, then: impl FnOnce(Result<Vec<u8>, Bad>) + 'static) {
-    respond_later(move || then(Err(Bad::Packed)));
+pub fn pack(
+    _way: Way,
+    _bytes: Vec<u8>,
+    _max: usize,
+    then: impl FnOnce(Result<Vec<u8>, LinkError>) + 'static,
+) {
+    respond_later(move || then(Err(LinkError::Packed)));
 }
 
 #[derive(Clone, Debug)]

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use recraft_explain::words::{Importance, Kind};
+use recraft_explain::words::{Importance, SentenceKind};
 use recraft_i18n::t;
 use recraft_protocol::table::SmallSet;
-use recraft_session::feed::{Feed, Line};
+use recraft_session::feed::{Feed, FeedLine};
 use recraft_session::{Action, Selection};
 use yew::prelude::*;
 
@@ -34,12 +34,12 @@ pub struct Props {
 #[derive(Clone, Default, PartialEq)]
 struct Filter {
     /// The chosen kinds. If it is empty, all kinds are shown.
-    kinds: SmallSet<Kind>,
+    kinds: SmallSet<SentenceKind>,
     details: bool,
 }
 
 impl Filter {
-    fn shows(&self, line: &Line) -> bool {
+    fn shows(&self, line: &FeedLine) -> bool {
         (self.details || line.importance != Importance::Detail)
             && (self.kinds.is_empty() || self.kinds.contains(&line.kind))
     }
@@ -76,7 +76,7 @@ pub fn Events(props: &Props) -> Html {
     let filter = use_state(Filter::default);
     let rows = use_mut_ref(Rows::default);
     let most = if props.rushes && filter.kinds.is_empty() { RUSHING_MAX } else { SHOWN_MAX };
-    let lines: Vec<&Rc<Line>> =
+    let lines: Vec<&Rc<FeedLine>> =
         props.feed.lines.iter().rev().filter(|line| filter.shows(line)).take(most).collect();
     rows.borrow_mut().give(&lines.iter().map(|line| line.event.seq).collect::<Vec<_>>());
     div("events")
@@ -101,8 +101,8 @@ pub fn Events(props: &Props) -> Html {
         .into()
 }
 
-fn filters(filter: &UseStateHandle<Filter>, present: &SmallSet<Kind>) -> Html {
-    let chip = |kind: Kind| {
+fn filters(filter: &UseStateHandle<Filter>, present: &SmallSet<SentenceKind>) -> Html {
+    let chip = |kind: SentenceKind| {
         let chosen = filter.kinds.contains(&kind);
         let filter = filter.clone();
         let onclick = move |_| {
@@ -123,7 +123,7 @@ fn filters(filter: &UseStateHandle<Filter>, present: &SmallSet<Kind>) -> Html {
             div("chips")
                 .role("group")
                 .label(t!("Show only"))
-                .children(Kind::ALL.into_iter().filter(|kind| present.contains(kind)).map(chip)),
+                .children(SentenceKind::ALL.into_iter().filter(|kind| present.contains(kind)).map(chip)),
         )
         .child(
             checkbox(None::<&str>, filter.details, details).class("small details").child(t!("Every event")),
@@ -142,7 +142,7 @@ pub fn told(target: Selection, at_us: u64, text: &str, selected: bool, on: &Call
 
 #[derive(PartialEq)]
 struct LineProps {
-    line: Rc<Line>,
+    line: Rc<FeedLine>,
     selected: bool,
     on: Callback<Msg>,
 }

@@ -1,6 +1,6 @@
 //! The help: the language and the theme, what the keys do, and what the symbols on the stage mean.
 
-use recraft_explain::words::legend::{Item, Mark, legend};
+use recraft_explain::words::legend::{Item, LegendSymbol, legend};
 use recraft_explain::words::papers::Rpc;
 use recraft_i18n::punctuation::with_brackets;
 use recraft_i18n::t;
@@ -224,7 +224,7 @@ fn language_menu(on: &Callback<Msg>) -> Html {
 
 pub fn sign(item: &Item, theme: Theme) -> Html {
     let drawing = Html::from_html_unchecked(legend_mark(item.mark, HUE, theme, SIZE).into());
-    let rpc = if let Mark::Message(glyph) = item.mark { Rpc::of_glyph(glyph) } else { None };
+    let rpc = if let LegendSymbol::Message(glyph) = item.mark { Rpc::of_glyph(glyph) } else { None };
     let title = rpc.map_or_else(|| item.title.to_owned(), |rpc| with_brackets(item.title, rpc.name()));
     el("li")
         .child(el("span").attr("aria-hidden", "true").child(drawing))

@@ -1,6 +1,6 @@
 //! The legend, which explains the symbols that are on the stage. It is a section of the side column.
 
-use recraft_explain::words::legend::{Mark, legend as all_items};
+use recraft_explain::words::legend::{LegendSymbol, legend as all_items};
 use recraft_i18n::t;
 use recraft_protocol::table::SmallSet;
 use recraft_scene::lanes::Detail;
@@ -20,7 +20,7 @@ use crate::ui::press::press;
 pub struct Legend {
     /// The symbols that have been on the stage since the legend came into sight. It only grows, because messages disappear
     /// too fast to look up their symbols.
-    seen: SmallSet<Mark>,
+    seen: SmallSet<LegendSymbol>,
 }
 
 impl Legend {
@@ -46,7 +46,7 @@ impl Legend {
 
 #[derive(PartialEq)]
 struct Props {
-    seen: SmallSet<Mark>,
+    seen: SmallSet<LegendSymbol>,
     /// Whether the open timeline shows the downtime.
     has_lanes: bool,
     theme: Theme,

@@ -5,7 +5,7 @@ use std::fmt;
 use recraft_history::MarkKind;
 use recraft_i18n::punctuation::with_brackets;
 use recraft_i18n::t;
-use recraft_trace::event::{Line, MessageId, Node, Role, What};
+use recraft_trace::event::{FileLine, MessageId, Node, Role, What};
 use recraft_trace::incident::{Incident, incidents, main_incident};
 use recraft_trace::read::phrases;
 use recraft_trace::rules::{Broken, Finding, broken, suspected};
@@ -145,8 +145,8 @@ impl Log {
         if let [file] = &self.files[..] { Some(&file.text) } else { None }
     }
 
-    pub fn line_of(&self, event: usize) -> Line {
-        self.trace.events().get(event).map_or(Line { file: 0, number: 1 }, |event| event.line)
+    pub fn line_of(&self, event: usize) -> FileLine {
+        self.trace.events().get(event).map_or(FileLine { file: 0, number: 1 }, |event| event.line)
     }
 
     /// The line of an event in words. With several files, it includes the file name.
@@ -156,11 +156,11 @@ impl Log {
 
     /// The text of the line `number`, in the file that contains the event.
     pub fn line(&self, event: usize, number: usize) -> &str {
-        self.lines().text(Line { number: number as u32, ..self.line_of(event) })
+        self.lines().text(FileLine { number: number as u32, ..self.line_of(event) })
     }
 
     pub fn lines_around(&self, event: usize) -> std::ops::Range<usize> {
-        let Line { file, number } = self.line_of(event);
+        let FileLine { file, number } = self.line_of(event);
         let number = number as usize;
         let last = self.lines().count_of_lines(file as usize);
         number.saturating_sub(LINES_AROUND).max(1)..(number + LINES_AROUND).min(last + 1)
@@ -170,7 +170,7 @@ impl Log {
     /// event `shown`.
     pub fn event_at(&self, shown: usize, number: usize) -> Option<usize> {
         let number = u32::try_from(number).ok()?;
-        self.trace.event_at_line(Line { number, ..self.line_of(shown) })
+        self.trace.event_at_line(FileLine { number, ..self.line_of(shown) })
     }
 
     /// Describes an event in a few words.

@@ -1,12 +1,12 @@
 //! What the timeline of a log shows: the leaders, crashes, and the evidence of a broken rule.
 
-use recraft_history::{Kinds, MarkKind};
+use recraft_history::{MarkKind, MarkKinds};
 use recraft_trace::event::{Node, What};
 use recraft_trace::{Sign, Trace};
 
 /// The marks at which a skip stops.
-pub const IMPORTANT: Kinds =
-    Kinds(&[MarkKind::Election, MarkKind::Fault, MarkKind::Mend, MarkKind::Violation]);
+pub const IMPORTANT: MarkKinds =
+    MarkKinds(&[MarkKind::Election, MarkKind::Fault, MarkKind::Mend, MarkKind::Violation]);
 /// Shorter stretches than this fraction of the log are left out.
 const STRETCHES: usize = 300;
 

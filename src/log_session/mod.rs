@@ -14,7 +14,7 @@ use recraft_history::{MarkKind, Stop};
 use recraft_i18n::t;
 use recraft_protocol::types::NodeId;
 use recraft_scene::palette::Theme;
-use recraft_scene::spacetime::{Diagram, Look};
+use recraft_scene::spacetime::{Diagram, DiagramSettings};
 use recraft_session::past::{LookAt, TimeWindow};
 use recraft_session::{Action, Playback, Selection, Speed, Travel};
 use recraft_trace::event::Node;
@@ -126,7 +126,7 @@ impl LogSession {
 
     /// The space-time diagram, in this size (CSS pixels).
     pub fn diagram(&self, (width, height): (f32, f32), theme: Theme, hover: Option<Selection>) -> Diagram {
-        let look = Look {
+        let look = DiagramSettings {
             width,
             height,
             theme,
@@ -271,7 +271,7 @@ impl LogSession {
 
 #[cfg(test)]
 mod tests {
-    use recraft_history::Kinds;
+    use recraft_history::MarkKinds;
 
     use super::*;
 
@@ -315,7 +315,7 @@ mod tests {
         assert_eq!(arrive(&mut session), 1);
         session.act(&Action::SkipAhead);
         assert_eq!(arrive(&mut session), 2, "alpha crashes");
-        session.act(&Action::Travel(Travel::On(Stop::At(Kinds::ELECTIONS))));
+        session.act(&Action::Travel(Travel::On(Stop::At(MarkKinds::ELECTIONS))));
         assert_eq!(arrive(&mut session), 4);
         session.act(&Action::Select(Some(Selection::Node(NodeId(0)))));
         session.act(&Action::Travel(Travel::Back(Stop::Anything)));

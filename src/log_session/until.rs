@@ -1,7 +1,7 @@
 //! Conditions about a log: a few of the scenario language, with the names of nodes in the log.
 
 use recraft_i18n::t;
-use recraft_trace::event::{Cluster, Line, Node, Role};
+use recraft_trace::event::{Cluster, FileLine, Node, Role};
 use recraft_trace::state::NodeState;
 
 use super::Log;
@@ -28,7 +28,7 @@ pub fn find(log: &Log, from: usize, condition: &str) -> Result<usize, String> {
     let condition = condition.split_once(" within ").map_or(condition, |(condition, _)| condition).trim();
     let event = if let Some(number) = condition.strip_prefix("line ") {
         let number = number.trim().parse().map_err(|_| unknown(log))?;
-        log.trace.event_at_line(Line { number, file: log.line_of(from).file })
+        log.trace.event_at_line(FileLine { number, file: log.line_of(from).file })
     } else if condition == "violation" {
         log.verdict().map(|broken| broken.at().max(from))
     } else if let Some(cluster) = condition.strip_suffix(" has a leader") {

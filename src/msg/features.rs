@@ -11,7 +11,7 @@ use recraft_rules::book::{Line, LineSet, Part};
 use recraft_scene::hand::Pointer;
 use recraft_search::form::Form;
 use recraft_session::diagram_lanes::DiagramLanes;
-use recraft_share::Bad;
+use recraft_share::LinkError;
 use recraft_trace::Timers;
 use recraft_worker::Flaw;
 use yew::AttrValue;
@@ -451,7 +451,7 @@ pub enum SharingMsg {
     /// The address has changed, and may contain a link.
     Address,
     /// The unpacked content of the link with this number, or why it cannot be unpacked.
-    Unpacked(u32, Linked, Result<Vec<u8>, Bad>),
+    Unpacked(u32, Linked, Result<Vec<u8>, LinkError>),
     /// The runs of the library have arrived, for the link with this number and its content. `None` if they could not be
     /// loaded.
     LibraryRuns(u32, Vec<u8>, Option<String>),

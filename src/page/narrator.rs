@@ -8,7 +8,7 @@ use recraft_i18n::wide::word_count;
 use recraft_i18n::{NodeNames, t};
 use recraft_protocol::observation::{Leadership, Observation};
 use recraft_protocol::types::NodeSet;
-use recraft_session::feed::Line;
+use recraft_session::feed::FeedLine;
 use recraft_sim::event::What;
 use yew::{AttrValue, Callback};
 
@@ -36,7 +36,7 @@ enum Next {
 #[derive(Default)]
 pub struct Narrator {
     heard: u64,
-    waiting: Vec<Rc<Line>>,
+    waiting: Vec<Rc<FeedLine>>,
     next: Next,
     timer: Option<Timeout>,
     /// The content of the live region.
@@ -50,26 +50,26 @@ impl Narrator {
     }
 
     /// Announces the latest events after a pause.
-    pub fn announce_soon(&mut self, lines: &[Rc<Line>], on: &Callback<Msg>) {
+    pub fn announce_soon(&mut self, lines: &[Rc<FeedLine>], on: &Callback<Msg>) {
         if self.take(lines) {
             self.wait(Next::AfterPause, PAUSE_MS, on);
         }
     }
 
     /// Announces the last event at the moment to which the user has gone, however small it is.
-    pub fn arrive(&mut self, lines: &[Rc<Line>]) {
+    pub fn arrive(&mut self, lines: &[Rc<FeedLine>]) {
         self.skip(lines);
         self.say(lines.last().map_or(t!("This is the beginning of the run."), |line| &line.sentence().text));
     }
 
     /// Announces nothing of what has happened until now.
-    pub fn skip(&mut self, lines: &[Rc<Line>]) {
+    pub fn skip(&mut self, lines: &[Rc<FeedLine>]) {
         self.heard = lines.last().map_or(0, |line| line.event.seq);
         self.waiting.clear();
     }
 
     /// Adds the latest events. Returns whether to start the pause before an announcement.
-    fn take(&mut self, lines: &[Rc<Line>]) -> bool {
+    fn take(&mut self, lines: &[Rc<FeedLine>]) -> bool {
         let fresh = &lines[lines.partition_point(|line| line.event.seq <= self.heard)..];
         self.heard = lines.last().map_or(self.heard, |line| line.event.seq);
         self.waiting.extend(fresh.iter().filter(|line| line.is_major() || is_urgent(line)).cloned());
@@ -111,7 +111,7 @@ impl Narrator {
 }
 
 /// What the user has done, the answers to it, and violations do not wait for other announcements.
-fn is_urgent(line: &Line) -> bool {
+fn is_urgent(line: &FeedLine) -> bool {
     let what = &line.event.what;
     line.answers_user()
         || matches!(what, What::Commanded { .. } | What::CommandFailed { .. } | What::Violated { .. })
@@ -119,10 +119,10 @@ fn is_urgent(line: &Line) -> bool {
 
 /// A single event is told with its reason. Of several, only the facts are told: the first, because it caused the
 /// others, and then the urgent ones and the last ones. All elections share one sentence.
-fn sentences(lines: &[Rc<Line>], names: &NodeNames) -> Vec<String> {
+fn sentences(lines: &[Rc<FeedLine>], names: &NodeNames) -> Vec<String> {
     let mut candidates = NodeSet::new();
     let mut leaders = NodeSet::new();
-    let mut told: Vec<&Line> = Vec::new();
+    let mut told: Vec<&FeedLine> = Vec::new();
     let mut stood = None;
     let mut won = None;
     for (place, line) in lines.iter().enumerate() {
@@ -145,7 +145,7 @@ fn sentences(lines: &[Rc<Line>], names: &NodeNames) -> Vec<String> {
             _ => told.push(line),
         }
     }
-    let text = |line: &Line| {
+    let text = |line: &FeedLine| {
         let whole = &line.sentence().text;
         match whole.split_once(signs().colon) {
             Some((fact, _reason)) if lines.len() > 1 && !is_urgent(line) => fact.to_owned(),

@@ -10,7 +10,7 @@ use recraft_i18n::NodeNames;
 use recraft_i18n::punctuation::with_whole_logs;
 use recraft_lesson::{Emphasis, Phrase, Shown, nodes_by_name, pieces, read_links};
 use recraft_scenario::lesson::is_long_caption;
-use recraft_scene::name_look::{self, Look};
+use recraft_scene::name_look::{self, NameLook};
 use recraft_scene::palette::{Theme, Tone};
 use recraft_session::Session;
 use recraft_sim::server::Server;
@@ -90,7 +90,7 @@ impl Names<'_> {
             .on_key_down(go_to_other_name)
             .child(words);
         match look(text, shown, self.session) {
-            Look::Hue(hue) => {
+            NameLook::Hue(hue) => {
                 let colour = |tone| css(hue, 0, tone, self.theme);
                 name.style(format!("--tint:{};--hue:{}", colour(Tone::Tint), colour(Tone::Word)))
             }
@@ -130,15 +130,15 @@ fn go_to_other_name(event: KeyboardEvent) {
 }
 
 /// How these words look, which name this thing. The reader's own node and the harm of their answer stand out.
-pub fn look(text: &str, shown: Shown, session: &Session) -> Look {
+pub fn look(text: &str, shown: Shown, session: &Session) -> NameLook {
     let world = session.world();
     match shown {
-        Shown::Node(node) if session.you() == Some(node) => Look::You,
+        Shown::Node(node) if session.you() == Some(node) => NameLook::You,
         // The reader's node cannot know which other nodes are down.
         Shown::Node(node) if session.sees_only_own_node() => {
-            Look::of_member(world.server(node).map(Server::node_or_disk), world)
+            NameLook::of_member(world.server(node).map(Server::node_or_disk), world)
         }
-        Shown::Index(index) if session.overwritten_index() == Some(index) => Look::Harm,
-        _ => Look::of(text, shown, world),
+        Shown::Index(index) if session.overwritten_index() == Some(index) => NameLook::Harm,
+        _ => NameLook::of(text, shown, world),
     }
 }

@@ -1,6 +1,6 @@
 //! Why?, the fault map, notes, random faults and Shorten on the whole page.
 
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 use recraft_protocol::io::Timer;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId};
@@ -216,7 +216,7 @@ fn notes_outlast_a_reload_and_become_the_captions_of_a_figure() {
     for (beat, note) in script.beats.iter().zip(&notes) {
         assert!(
             beat.at.at_us == note.at_us
-                && matches!(&beat.says, Says::Caption { text, .. } if *text == note.text),
+                && matches!(&beat.says, BeatText::Caption { text, .. } if *text == note.text),
             "{beat:?}"
         );
     }

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use recraft_lesson::{Cue, Kind, Lesson, Marks, Says, Shown, Spot};
+use recraft_lesson::{BeatText, Cue, Lesson, Shown, Spot, SymbolKind, VisibleSymbols};
 use recraft_protocol::types::{ClusterId, NodeId};
-use recraft_scene::name_look::Look;
+use recraft_scene::name_look::NameLook;
 use recraft_scene::palette::Theme;
 use recraft_scene::view::View;
 use recraft_session::{Action, LessonStep, MoveStep, Preset, Selection, Session};
@@ -26,8 +26,8 @@ fn story() -> Activity {
 /// The story of the split at this beat, whose caption names only n1.
 fn naming_n1(place: usize) -> Session {
     let mut lesson = Lesson::clone(scenario(EARLIER_SPLIT).expect("the story").lesson());
-    lesson.script.marks = Marks::Named(Vec::new());
-    lesson.script.beats[place].says = Says::plain("Look at n1.".into());
+    lesson.script.marks = VisibleSymbols::Named(Vec::new());
+    lesson.script.beats[place].says = BeatText::plain("Look at n1.".into());
     let mut session = Session::new(Preset::Five, 1);
     session.play_lesson(Rc::new(lesson), place);
     session
@@ -60,17 +60,18 @@ fn nothing_steps_back_with_high_contrast_or_outside_the_script() {
     let with_contrast = cue(&story(), &session, Theme::DarkContrast);
     assert!(!with_contrast.dims && with_contrast.names(N1));
     session.act(Action::Do(Command::Crash { node: NodeId(2) }));
-    assert!(!cue_of(&session).dims && cue_of(&session).shows(Kind::Timers));
+    assert!(!cue_of(&session).dims && cue_of(&session).shows(SymbolKind::Timers));
     session.act(Action::Lesson(LessonStep::Next));
-    assert!(cue_of(&session).dims && !cue_of(&session).shows(Kind::Timers));
+    assert!(cue_of(&session).dims && !cue_of(&session).shows(SymbolKind::Timers));
 }
 
 #[test]
 fn a_selected_item_shows_what_it_has() {
     let mut session = naming_n1(0);
-    for (selection, kind) in
-        [(Selection::Node(NodeId(2)), Kind::Entries), (Selection::Cluster(ClusterId(1)), Kind::Keys)]
-    {
+    for (selection, kind) in [
+        (Selection::Node(NodeId(2)), SymbolKind::Entries),
+        (Selection::Cluster(ClusterId(1)), SymbolKind::Keys),
+    ] {
         assert!(!cue_of(&session).shows(kind));
         session.act(Action::Select(Some(selection)));
         assert!(cue_of(&session).shows(kind));
@@ -82,8 +83,8 @@ fn a_lost_attempt_shows_the_votes_and_no_node_that_can_be_pressed_steps_back() {
     let session = lost_attempt();
     let scene = still(&story(), &session, &View::sized(1280.0, 500.0));
     assert!(scene.nodes().all(|node| !scene.light.node_steps_back(node.id)));
-    assert!(scene.cue.shows(Kind::Votes) && !scene.cue.shows(Kind::Entries));
-    assert_eq!(look("from n1, n2 and n3", Shown::Kind(Kind::Votes), &session), Look::Lacking);
+    assert!(scene.cue.shows(SymbolKind::Votes) && !scene.cue.shows(SymbolKind::Entries));
+    assert_eq!(look("from n1, n2 and n3", Shown::Kind(SymbolKind::Votes), &session), NameLook::Lacking);
 }
 
 #[test]
@@ -91,11 +92,11 @@ fn a_name_has_the_colour_of_its_node_on_the_stage() {
     let mut session = lost_attempt();
     let scene = still(&story(), &session, &View::sized(1280.0, 500.0));
     for node in scene.nodes() {
-        assert_eq!(look("", Shown::Node(node.id), &session), Look::Hue(node.hue), "{}", node.id);
+        assert_eq!(look("", Shown::Node(node.id), &session), NameLook::Hue(node.hue), "{}", node.id);
     }
     assert_ne!(look("", N1, &session), look("", Shown::Node(NodeId(3)), &session));
     session.act(Action::Do(Command::Crash { node: NodeId(1) }));
-    assert_eq!(look("", N1, &session), Look::Grey);
+    assert_eq!(look("", N1, &session), NameLook::Grey);
 }
 
 #[test]
@@ -103,5 +104,5 @@ fn a_recording_has_the_marks_of_its_story_and_lights_nothing() {
     let session = naming_n1(CHALLENGE);
     let recording = cue_of_recording(&story(), &session, session.world().now_us());
     assert!(!recording.dims && recording.named.is_empty());
-    assert!(recording.shows(Kind::Messages) && !recording.shows(Kind::Entries));
+    assert!(recording.shows(SymbolKind::Messages) && !recording.shows(SymbolKind::Entries));
 }

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use recraft_lesson::{Lesson, Link, Says};
+use recraft_lesson::{BeatText, Lesson, Link};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still_at;
 use recraft_scene::lanes::Detail;
@@ -102,15 +102,15 @@ fn captions_highlight_items_and_questions_accept_an_answer() {
         let now = card(&session);
         highlighted += now.lesson.script.cue_at(now.place).named.len();
         match &now.lesson.script.beats[now.place].says {
-            Says::Question { choices, .. } => {
+            BeatText::Question { choices, .. } => {
                 assert_eq!((now.choices(), now.chosen), (choices.as_slice(), None));
                 session.act(Action::Lesson(LessonStep::Choose(1)));
                 let then = card(&session);
                 assert_eq!((then.choices(), then.chosen), (choices.as_slice(), Some(1)));
                 questions += 1;
             }
-            Says::Answer { .. } => assert_eq!(now.chosen, Some(1)),
-            Says::Caption { .. } => assert!(now.choices().is_empty()),
+            BeatText::Answer { .. } => assert_eq!(now.chosen, Some(1)),
+            BeatText::Caption { .. } => assert!(now.choices().is_empty()),
         }
         next(&mut session);
     }
@@ -150,7 +150,7 @@ fn the_page_hides_what_happens_after_an_open_question() {
         for beat in &lesson.script.beats {
             let now_us = session.world().now_us();
             let line = Timeline::of(&session);
-            if matches!(beat.says, Says::Question { .. }) && end_us > now_us {
+            if matches!(beat.says, BeatText::Question { .. }) && end_us > now_us {
                 questions += 1;
                 assert_eq!((line.head_us, line.past, line.redo), (now_us, false, None), "{}", lesson.name);
                 let rows = session.lanes().now().rows(Detail::Clusters, &(0..u64::MAX));
@@ -349,7 +349,9 @@ fn the_letters_of_figure_3_are_on_the_timeline_and_go_to_their_captions() {
     for letter in letters(&session) {
         session.act(Action::Lesson(LessonStep::To(letter.beat)));
         assert_eq!(session.world().now_us(), letter.at_us);
-        let Some(Says::Caption { text, .. }) = card(&session).says().cloned() else { panic!("a caption") };
+        let Some(BeatText::Caption { text, .. }) = card(&session).says().cloned() else {
+            panic!("a caption")
+        };
         assert!(text.starts_with(&format!("({})", letter.letter)), "{text}");
         let shown = letters(&session).into_iter().find(|letter| letter.is_shown);
         assert_eq!(shown.map(|shown| shown.letter), Some(letter.letter));
@@ -450,7 +452,7 @@ fn the_stories_of_a_split_and_a_merge_have_at_most_thirty_words_on_a_page() {
         "why-a-merge-needs-promises",
     ] {
         for beat in &scenario(name).unwrap().lesson().script.beats {
-            let Says::Caption { text, .. } = &beat.says else { panic!("{beat:?}") };
+            let BeatText::Caption { text, .. } = &beat.says else { panic!("{beat:?}") };
             assert!(text.split(' ').count() <= 30, "{text}");
         }
     }
@@ -503,7 +505,7 @@ fn a_key_never_contradicts_the_number_in_its_answer() {
         let choices: Vec<String> = choices.iter().map(|&choice| choice.to_owned()).collect();
         let places = 0..choices.len();
         lesson.script.beats[0].says =
-            Says::Question { text: String::new(), choices, you: None, shows: Vec::new() };
+            BeatText::Question { text: String::new(), choices, you: None, shows: Vec::new() };
         let card = card(&begin(&Rc::new(lesson)));
         places.filter_map(|place| card.key_of(place)).collect::<String>()
     };

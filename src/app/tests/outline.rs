@@ -9,7 +9,7 @@ use recraft_scenario::lesson::script;
 use recraft_scenario::library::Entry;
 use recraft_scenario::{parse, play};
 use recraft_scene::compose::still;
-use recraft_scene::scene::{Face, LinkKind, Look, Mark, Scene};
+use recraft_scene::scene::{EntryState, Face, LinkKind, Mark, Scene};
 use recraft_scene::view::{BoardView, View};
 use recraft_session::{Action, Preset, Session};
 use recraft_sim::command::Command;
@@ -52,7 +52,11 @@ fn compare(scene: &Scene, session: &Session, place: &str) -> usize {
                     let commit =
                         line.rsplit_once("committed up to ").and_then(|(_, index)| index.parse().ok());
                     if let (Some(commit), Some(_)) = (commit, cell.term) {
-                        assert_eq!(cell.index <= commit, cell.look == Look::Committed, "{place}: {line}");
+                        assert_eq!(
+                            cell.index <= commit,
+                            cell.look == EntryState::Committed,
+                            "{place}: {line}"
+                        );
                     }
                 }
             }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use recraft_history::Moment;
-use recraft_lesson::{Layout, Part, Says};
+use recraft_lesson::{BeatText, Layout, Part};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_scenario::library::{Entry, course};
@@ -110,7 +110,7 @@ struct Picture {
 /// What they read beside it.
 #[derive(Debug, PartialEq)]
 struct Texts {
-    says: Option<Says>,
+    says: Option<BeatText>,
     task: Option<String>,
     turn: Option<YouCard>,
 }
@@ -204,7 +204,7 @@ impl Lab {
     fn questions(&self) -> Vec<usize> {
         let lesson = self.session.lesson().unwrap().lesson;
         (0..self.beats())
-            .filter(|&place| matches!(lesson.script.beats[place].says, Says::Question { .. }))
+            .filter(|&place| matches!(lesson.script.beats[place].says, BeatText::Question { .. }))
             .collect()
     }
 
@@ -288,11 +288,14 @@ impl Lab {
         assert!(!questions.is_empty());
         for question in questions {
             self.go_to(question);
-            let Some(Says::Question { choices, .. }) = self.texts().says else { unreachable!() };
+            let Some(BeatText::Question { choices, .. }) = self.texts().says else { unreachable!() };
             assert_eq!(Sheet::of(self.stage()).choices, choices);
             let reader = Self::at(&self.place(Purpose::Solution), Setting::Page);
             let is_answer = |place: &usize| {
-                matches!(self.session.lesson().unwrap().lesson.script.beats[*place].says, Says::Answer { .. })
+                matches!(
+                    self.session.lesson().unwrap().lesson.script.beats[*place].says,
+                    BeatText::Answer { .. }
+                )
             };
             let answer = (question..self.beats()).find(is_answer).unwrap();
             self.go_to(answer);

@@ -1,7 +1,7 @@
 //! Tests time travel with the actions of a user.
 
 use recraft_explain::words::{Importance, sentence};
-use recraft_history::{Kinds, MarkKind, Stop, is_step};
+use recraft_history::{MarkKind, MarkKinds, Stop, is_step};
 use recraft_i18n::NUMBERS;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_search::explore::{explore, seed_of};
@@ -155,14 +155,14 @@ fn time_travel_keeps_the_selection_if_the_item_exists() {
 #[test]
 fn time_travel_can_find_the_next_and_previous_election() {
     let mut session = Session::new(Preset::Five, 4);
-    let stop = Stop::At(Kinds::ELECTIONS);
+    let stop = Stop::At(MarkKinds::ELECTIONS);
     travel(&mut session, Travel::On(stop));
     assert!(session.playback().is_moving(), "what has not been played is played");
     play_until_stopped(&mut session);
     let leader = session.world().clusters()[0].leader;
     assert!(leader.is_some());
     let elected_us = session.world().now_us();
-    travel(&mut session, Travel::On(Stop::At(Kinds::VIOLATIONS)));
+    travel(&mut session, Travel::On(Stop::At(MarkKinds::VIOLATIONS)));
     assert!(session.complaint().is_some_and(|text| text.contains("no violation")));
     session.act(Action::SkipAhead);
     play_until_stopped(&mut session);

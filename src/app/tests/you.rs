@@ -8,7 +8,7 @@ use recraft_lesson::{Layout, Lesson, Part, Shown};
 use recraft_protocol::types::NodeId;
 use recraft_scenario::harm::{self, Finding};
 use recraft_scenario::library::Entry;
-use recraft_scene::name_look::Look;
+use recraft_scene::name_look::NameLook;
 use recraft_scene::view::Sees;
 use recraft_session::{
     Action, Event, Guide, HarmSearch, LessonStep, Preset, Session, Travel, WrongAnswer, YouCard, YouStep,
@@ -97,7 +97,7 @@ fn the_verdict_names_who_lost_the_entry_and_the_stage_lights_them() {
     assert!(text.ends_with(&format!("overwrote it on {}.", all_of(NUMBERS.each(&losers)))), "{text}");
     let cue = cue(&Activity::Course(level.name().into()), &session, Default::default());
     assert!(cue.names(Shown::Index(2)) && losers.iter().all(|node| cue.names(Shown::Node(*node))));
-    assert_eq!(look("x = 2", Shown::Index(2), &session), Look::Harm);
+    assert_eq!(look("x = 2", Shown::Index(2), &session), NameLook::Harm);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The result of the safety checks, with evidence for each violation.
 
 use recraft_checks::{Property, Violation};
-use recraft_session::feed::Line;
+use recraft_session::feed::FeedLine;
 use recraft_session::past::event;
 use recraft_sim::world::World;
 
@@ -20,7 +20,7 @@ pub struct CheckedProperty {
 pub struct Proof {
     pub violation: Violation,
     /// The events that contradict each other. Events that are no longer in the record are left out.
-    pub evidence: Vec<Line>,
+    pub evidence: Vec<FeedLine>,
 }
 
 /// How many violations of a property are shown with their evidence at most.
@@ -44,6 +44,6 @@ fn proof(violation: &Violation, world: &World) -> Proof {
     let kept = violation.events.iter().filter_map(|&seq| event(world, seq));
     Proof {
         violation: violation.clone(),
-        evidence: kept.map(|event| Line::of(event, world.names())).collect(),
+        evidence: kept.map(|event| FeedLine::of(event, world.names())).collect(),
     }
 }

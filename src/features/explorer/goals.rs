@@ -2,19 +2,19 @@
 
 use recraft_explain::words::checks;
 use recraft_i18n::t;
-use recraft_search::explore::goals::Wish;
+use recraft_search::explore::goals::Situation;
 use recraft_search::explore::hunt::{Found, Goal};
 
-pub(super) fn wish(wish: Wish) -> &'static str {
-    match wish {
-        Wish::SplitVote => t!("a vote is split, and no candidate wins"),
-        Wish::TwoLeaders => t!("a cluster has two leaders at once, in different terms"),
-        Wish::EntryOverwritten => t!("entries of a follower's log are overwritten"),
-        Wish::LeaderRemoved => t!("a leader removes itself and steps down"),
-        Wish::SplitWithoutItsLeader => t!("a split completes although its leader crashed"),
-        Wish::LaggardFetched => t!("a lagging node catches up across an epoch boundary"),
-        Wish::MergeAborted => t!("a merge is aborted"),
-        Wish::MergeWithoutItsLeader => t!("a merge completes although its leader crashed"),
+pub(super) fn situation(situation: Situation) -> &'static str {
+    match situation {
+        Situation::SplitVote => t!("a vote is split, and no candidate wins"),
+        Situation::TwoLeaders => t!("a cluster has two leaders at once, in different terms"),
+        Situation::EntryOverwritten => t!("entries of a follower's log are overwritten"),
+        Situation::LeaderRemoved => t!("a leader removes itself and steps down"),
+        Situation::SplitWithoutItsLeader => t!("a split completes although its leader crashed"),
+        Situation::LaggardFetched => t!("a lagging node catches up across an epoch boundary"),
+        Situation::MergeAborted => t!("a merge is aborted"),
+        Situation::MergeWithoutItsLeader => t!("a merge completes although its leader crashed"),
     }
 }
 
@@ -22,7 +22,7 @@ pub(super) fn goal(goal: Goal) -> String {
     match goal {
         Goal::AnythingWrong => t!("something goes wrong").into(),
         Goal::Violation(property) => violated(property),
-        Goal::Wish(asked) => wish(asked).into(),
+        Goal::Situation(asked) => situation(asked).into(),
     }
 }
 
@@ -31,7 +31,7 @@ pub(super) fn found(found: &Found) -> String {
         Found::Violated(property) => violated(*property),
         Found::Lost(_) => t!("something is lost or duplicated").into(),
         Found::Stuck(_) => t!("the clusters never settle").into(),
-        Found::Shown(asked) => wish(*asked).into(),
+        Found::Shown(asked) => situation(*asked).into(),
     }
 }
 
@@ -45,9 +45,9 @@ mod tests {
 
     #[test]
     fn every_goal_has_its_own_sentence_ending() {
-        let goals = Wish::ALL.map(Goal::Wish).into_iter().chain([Goal::AnythingWrong]);
+        let goals = Situation::ALL.map(Goal::Situation).into_iter().chain([Goal::AnythingWrong]);
         let all: std::collections::BTreeSet<String> = goals.map(goal).collect();
-        assert_eq!(all.len(), Wish::ALL.len() + 1);
+        assert_eq!(all.len(), Situation::ALL.len() + 1);
         assert!(all.iter().all(|words| words.starts_with(char::is_lowercase) && !words.ends_with('.')));
     }
 }

@@ -147,8 +147,8 @@ impl FindCard {
                     evidence = world.events().filter(proves).map(told).collect();
                 }
             }
-            Found::Shown(wish) => {
-                let event = shown_in(&find.run, *wish, find.at_us);
+            Found::Shown(situation) => {
+                let event = shown_in(&find.run, *situation, find.at_us);
                 node = event.as_ref().and_then(|event| sentence(event, NUMBERS).nodes.first().copied());
                 evidence = event.as_ref().map(told).into_iter().collect();
             }
@@ -181,7 +181,7 @@ mod tests {
     use recraft_checks::Property;
     use recraft_protocol::mistakes::{Mistake, Mistakes};
     use recraft_protocol::settings::Settings;
-    use recraft_search::explore::goals::Wish;
+    use recraft_search::explore::goals::Situation;
     use recraft_search::explore::hunt::Goal;
 
     fn search(form: Form, mistake: Option<Mistake>) -> Search {
@@ -209,7 +209,7 @@ mod tests {
 
     #[test]
     fn a_search_finds_the_event_that_reaches_its_goal() {
-        let form = Form { goal: Goal::Wish(Wish::TwoLeaders), ..Search::default().form };
+        let form = Form { goal: Goal::Situation(Situation::TwoLeaders), ..Search::default().form };
         let explorer = search(form, None);
         let card = explorer.find.as_ref().expect("something is found");
         assert_eq!(card.title, "a cluster has two leaders at once, in different terms");

@@ -7,7 +7,7 @@ use recraft_i18n::punctuation::signs;
 use recraft_i18n::{t, tn};
 use recraft_rules::book::{Line, LineSet, Rulebook};
 use recraft_search::exhaustive::recraft::worlds;
-use recraft_search::explore::goals::Wish;
+use recraft_search::explore::goals::Situation;
 use recraft_search::explore::hunt::{Faults, Goal};
 use recraft_search::form::{EFFORTS, Form};
 use yew::prelude::*;
@@ -82,7 +82,7 @@ fn what(form: Form, on: &Callback<Msg>) -> Element {
     let failures = [Goal::AnythingWrong].into_iter().chain(Property::ALL.map(Goal::Violation));
     let groups = vec![
         (t!("Failures"), failures.map(choice).collect()),
-        (t!("Interesting, but no failure"), Wish::ALL.map(Goal::Wish).map(choice).into()),
+        (t!("Interesting, but no failure"), Situation::ALL.map(Goal::Situation).map(choice).into()),
     ];
     field(t!("Find a run in which"), menu("goal", on, groups))
 }
@@ -91,7 +91,7 @@ fn how(form: Form, on: &Callback<Msg>) -> Element {
     let world = form.small_world();
     let random = (t!("random runs").into(), world.is_none(), set(Form { world: None, ..form }));
     let mut methods = vec![("", vec![random])];
-    if !matches!(form.goal, Goal::Wish(_)) {
+    if !matches!(form.goal, Goal::Situation(_)) {
         let choice = |((name, _), nth): (&worlds::Named, u32)| {
             let other = Some(nth);
             (recraft_explain::words::worlds::title(name), other == world, set(Form { world: other, ..form }))

@@ -1,7 +1,7 @@
 //! The letters of a figure from a paper. Each stands at the moment of its caption, and leads there.
 
 use recraft_i18n::t;
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 use recraft_scene::lanes::Picture;
 use recraft_session::{Action, LessonStep, Session};
 use yew::prelude::*;
@@ -33,7 +33,7 @@ pub fn letters(session: &Session) -> Vec<Letter> {
         if let (Some('('), Some(letter @ 'a'..='z'), Some(')')) = found { Some(letter) } else { None }
     };
     let lettered = card.lesson.script.beats.iter().enumerate().filter_map(|(beat, told)| match &told.says {
-        Says::Caption { text, .. } => {
+        BeatText::Caption { text, .. } => {
             Some(Letter { letter: letter(text)?, at_us: told.at.at_us, beat, is_shown: false })
         }
         _ => None,

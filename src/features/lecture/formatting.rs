@@ -1,7 +1,7 @@
 //! The formatted text of the slides. Its parser loads when the first lecture opens.
 
 use recraft_i18n::punctuation::with_whole_logs;
-use recraft_markdown::{Document, Kind, Node};
+use recraft_markdown::{Document, ElementKind, Node};
 use yew::Html;
 
 use crate::browser::MarkdownParser;
@@ -66,7 +66,7 @@ impl Formatting {
 
 /// The content of the heading with which a document begins.
 fn heading(document: &Document) -> Option<&[Node]> {
-    let Node::Element { kind: Kind::Heading, children } = document.nodes.first()? else { return None };
+    let Node::Element { kind: ElementKind::Heading, children } = document.nodes.first()? else { return None };
     Some(children)
 }
 
@@ -87,21 +87,21 @@ fn draw_node(node: &Node) -> Html {
         Node::Element { kind, children } => (kind, children),
     };
     let element = match kind {
-        Kind::Heading => el("h2"),
-        Kind::Paragraph => el("p"),
-        Kind::Quote => el("blockquote"),
-        Kind::Preformatted => el("pre"),
-        Kind::BulletList => el("ul"),
-        Kind::NumberedList { start } => el("ol").attr("start", *start),
-        Kind::ListItem => el("li"),
-        Kind::Strong => el("strong"),
-        Kind::Emphasis => el("em"),
-        Kind::Strikethrough => el("s"),
-        Kind::Code => el("code"),
-        Kind::Link { url } => {
+        ElementKind::Heading => el("h2"),
+        ElementKind::Paragraph => el("p"),
+        ElementKind::Quote => el("blockquote"),
+        ElementKind::Preformatted => el("pre"),
+        ElementKind::BulletList => el("ul"),
+        ElementKind::NumberedList { start } => el("ol").attr("start", *start),
+        ElementKind::ListItem => el("li"),
+        ElementKind::Strong => el("strong"),
+        ElementKind::Emphasis => el("em"),
+        ElementKind::Strikethrough => el("s"),
+        ElementKind::Code => el("code"),
+        ElementKind::Link { url } => {
             el("a").attr("href", url.clone()).attr("target", "_blank").attr("rel", "noopener noreferrer")
         }
-        Kind::LineBreak => return el("br").into(),
+        ElementKind::LineBreak => return el("br").into(),
     };
     element.child(draw(children)).into()
 }
@@ -117,9 +117,15 @@ fn add_words(nodes: &[Node], text: &mut String) {
     for node in nodes {
         match node {
             Node::Text(words) => *text += words,
-            Node::Element { kind: Kind::Heading, .. } => {}
+            Node::Element { kind: ElementKind::Heading, .. } => {}
             Node::Element { kind, children } => {
-                if matches!(kind, Kind::Paragraph | Kind::Preformatted | Kind::ListItem | Kind::LineBreak) {
+                if matches!(
+                    kind,
+                    ElementKind::Paragraph
+                        | ElementKind::Preformatted
+                        | ElementKind::ListItem
+                        | ElementKind::LineBreak
+                ) {
                     text.push('\n');
                 }
                 add_words(children, text);

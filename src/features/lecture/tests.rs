@@ -1,6 +1,6 @@
 //! The lectures of the lab.
 
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 use recraft_slide::Slide;
 
 use super::list::Lecture;
@@ -57,11 +57,11 @@ fn screens(lecture: &str) -> Vec<String> {
     screens
 }
 
-fn words_of(says: &Says) -> String {
+fn words_of(says: &BeatText) -> String {
     match says {
-        Says::Caption { text, .. } => text.clone(),
-        Says::Question { text, choices, .. } => format!("{text} {}", choices.join(" ")),
-        Says::Answer { because, .. } => because.clone().unwrap(),
+        BeatText::Caption { text, .. } => text.clone(),
+        BeatText::Question { text, choices, .. } => format!("{text} {}", choices.join(" ")),
+        BeatText::Answer { because, .. } => because.clone().unwrap(),
     }
 }
 

@@ -15,7 +15,7 @@
 use recraft_explain::words::lists::{all_of, without_repeats};
 use recraft_i18n::punctuation::{signs, with_brackets};
 use recraft_i18n::{NodeNames, t};
-use recraft_lesson::{Group, Link, Says, source_host, with_node_names};
+use recraft_lesson::{BeatText, Group, Link, source_host, with_node_names};
 use recraft_scenario::lesson::pages_before;
 use recraft_scene::view::target_of;
 use recraft_session::input::{Destination, Effect, Intent};
@@ -154,7 +154,7 @@ pub fn lesson(
         .truth("data-left", card.left)
         .truth("data-moving", card.moving)
         .class_if("between", hides_caption)
-        .class_if("answered", matches!(card.says(), Some(Says::Answer { .. })))
+        .class_if("answered", matches!(card.says(), Some(BeatText::Answer { .. })))
         .child(heading)
         .child(rows.draw())
 }
@@ -269,13 +269,13 @@ fn says(
     }
     let Some(says) = card.says() else { return over(card, activity, after, has_task, names.session.names()) };
     match says {
-        Says::Caption { text, phrases, .. } => fragment()
+        BeatText::Caption { text, phrases, .. } => fragment()
             .child(title(card, after).filter(|title| *title != text).map(|title| p("asks").child(title)))
             .child(names.paragraph_with(text, phrases))
             .child(highlighted(card, names.session.names()))
             .child(outlined(card, names.session.names()))
             .into(),
-        Says::Question { text, choices, .. } => fragment()
+        BeatText::Question { text, choices, .. } => fragment()
             .child(p("asks lead-in").child(if choices.is_empty() {
                 t!("Question")
             } else {
@@ -289,7 +289,7 @@ fn says(
                 ))
             }))
             .into(),
-        Says::Answer { text, because, whys } => fragment()
+        BeatText::Answer { text, because, whys } => fragment()
             // In a level, the second row says it.
             .child((!level::is_right_answer(card)).then(|| verdict(card, text, names.session.names())))
             .child(because.as_ref().map(|because| names.paragraph_with(because, &[])))
@@ -367,7 +367,7 @@ fn over(
 ) -> Html {
     let lesson = &card.lesson;
     let last = match lesson.script.beats.last().map(|beat| &beat.says) {
-        Some(Says::Caption { text, .. } | Says::Answer { because: Some(text), .. }) => Some(text),
+        Some(BeatText::Caption { text, .. } | BeatText::Answer { because: Some(text), .. }) => Some(text),
         _ => None,
     };
     let end = match last {
@@ -418,7 +418,7 @@ fn choices(card: &LessonCard, hands: Option<&Hands>, on: &Callback<Msg>, names: 
         return Html::default();
     }
     let right = match card.says() {
-        Some(Says::Answer { text, .. }) => Some(text),
+        Some(BeatText::Answer { text, .. }) => Some(text),
         _ => None,
     };
     let one = |(place, text): (usize, &String)| {

@@ -250,7 +250,7 @@ pub const fn taught_lines(chapter: Chapter) -> &'static [Line] {
 
 #[cfg(test)]
 mod tests {
-    use recraft_lesson::{Beat, Says};
+    use recraft_lesson::{Beat, BeatText};
     use recraft_scenario::library::course;
 
     use super::*;
@@ -264,7 +264,8 @@ mod tests {
             let entry = scenario(name).unwrap();
             assert!(entry.minutes() <= minutes, "{name} takes {} minutes", entry.minutes());
             assert!(entry.beats() <= steps, "{name} has {} steps", entry.beats());
-            let leads_on = |beat: &Beat| matches!(&beat.says, Says::Caption { see, .. } if !see.is_empty());
+            let leads_on =
+                |beat: &Beat| matches!(&beat.says, BeatText::Caption { see, .. } if !see.is_empty());
             assert!(entry.lesson().script.beats.iter().any(leads_on), "{name}");
         }
     }
@@ -275,7 +276,7 @@ mod tests {
 
     /// Whether the reader can be wrong at this step.
     fn is_decision(beat: &Beat) -> bool {
-        beat.is_challenge() || matches!(&beat.says, Says::Question { choices, .. } if choices.len() > 1)
+        beat.is_challenge() || matches!(&beat.says, BeatText::Question { choices, .. } if choices.len() > 1)
     }
 
     /// The largest number of steps in a row for which `is_meant` is true.

@@ -42,7 +42,7 @@ fn is_majority_too_few(turn: &Turn) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use recraft_lesson::Says;
+    use recraft_lesson::BeatText;
 
     use super::*;
 
@@ -58,7 +58,7 @@ mod tests {
             let script = &game.lesson().script;
             let turn = script.cue_at(1).turn.unwrap();
             assert_eq!(turn.votes.len(), 4, "from {from}");
-            assert!(matches!(&script.beats[2].says, Says::Answer { text, .. } if text == "Wait"));
+            assert!(matches!(&script.beats[2].says, BeatText::Answer { text, .. } if text == "Wait"));
             assert!(script.run.world_at(script.beats[1].at).requests().keys().count() > 0, "it has fruit");
         }
     }

@@ -1,6 +1,6 @@
 //! The way through the stories and the quizzes of the chapters, for a reader on the path and for a student with homework.
 
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 use recraft_scenario::chapters::{self, ChapterWork, Chapters};
 use recraft_session::input::Destination;
 use recraft_share::hand_in::{Answer, Work};
@@ -48,7 +48,7 @@ pub fn open_questions(work: ChapterWork, works: &[Work]) -> usize {
 fn questions_of(story: &str) -> Vec<usize> {
     let Some(story) = scenario(story) else { return Vec::new() };
     let beats = story.lesson().script.beats.iter().enumerate();
-    beats.filter(|(_, beat)| matches!(beat.says, Says::Question { .. })).map(|(place, _)| place).collect()
+    beats.filter(|(_, beat)| matches!(beat.says, BeatText::Question { .. })).map(|(place, _)| place).collect()
 }
 
 /// The beat of the first question in a story that has no answer.

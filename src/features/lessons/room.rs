@@ -2,7 +2,7 @@
 
 use recraft_i18n::wide::columns;
 use recraft_i18n::{NodeNames, t};
-use recraft_lesson::{Says, Script, read_links, with_node_names};
+use recraft_lesson::{BeatText, Script, read_links, with_node_names};
 use recraft_scenario::moves::Challenge;
 use recraft_session::{Challenges, LessonCard, buttons_max};
 
@@ -37,7 +37,7 @@ fn of_script(script: &Script, challenges: &Challenges, has_links: bool) -> Vec<R
     let mut is_turn = false;
     for (place, beat) in script.beats.iter().enumerate() {
         match &beat.says {
-            Says::Caption { text, see, your_move, .. } => {
+            BeatText::Caption { text, see, your_move, .. } => {
                 let links = if has_links {
                     see.len() - usize::from(beat.side_road().is_some())
                 } else {
@@ -50,17 +50,17 @@ fn of_script(script: &Script, challenges: &Challenges, has_links: bool) -> Vec<R
                 }
                 rooms.push(room);
             }
-            Says::Question { text, choices, you, .. } => {
+            BeatText::Question { text, choices, you, .. } => {
                 is_turn = you.is_some();
                 // The question of a turn has a line of its own.
                 let words = if is_turn { format!("{text}\n\u{a0}") } else { text.clone() };
                 rooms.push(Room { words, is_small: is_turn, choices: choices.clone(), ..Room::default() });
             }
-            Says::Answer { because, .. } if is_turn => {
+            BeatText::Answer { because, .. } if is_turn => {
                 let words = because.clone().unwrap_or_default();
                 rooms.push(Room { words, is_small: true, lines: vec![String::new()], ..Room::default() });
             }
-            Says::Answer { text, because, whys } => {
+            BeatText::Answer { text, because, whys } => {
                 let verdict = format!(
                     "{}\n{}{text}",
                     t!("Your answer: {answer}.", answer = text),

@@ -1,7 +1,7 @@
 //! How far the reader has come in the open lesson or task. A script for a learning platform gets this: see
 //! [`tell_result`](crate::browser::tell_result).
 
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 use recraft_session::{LessonCard, TaskCard};
 use recraft_share::hand_in::{Answer, Work};
 
@@ -40,8 +40,8 @@ impl Standing {
         let name = card.lesson.name.clone();
         let answers = works.iter().find(|work| work.of == name).map_or(&[][..], |work| &work.answers);
         let script = &card.lesson.script;
-        let questions =
-            (0..script.beats.len()).filter(|&beat| matches!(script.beats[beat].says, Says::Question { .. }));
+        let questions = (0..script.beats.len())
+            .filter(|&beat| matches!(script.beats[beat].says, BeatText::Question { .. }));
         let is_right = |(beat, answer): &(usize, &Answer)| match **answer {
             Answer::Choice { choice, .. } | Answer::Decided { choice, .. } => {
                 script.is_right(*beat, choice as usize)
@@ -109,7 +109,7 @@ mod tests {
             session.act(Action::Lesson(LessonStep::To(place)));
             let card = session.lesson().unwrap();
             let answer = lesson.script.beats.get(place + 1).map(|beat| &beat.says);
-            if let (true, Some(Says::Answer { text, .. })) = (card.asks(), answer) {
+            if let (true, Some(BeatText::Answer { text, .. })) = (card.asks(), answer) {
                 // The first answer is wrong, and the others are right.
                 let right = card.choices().iter().position(|choice| choice == text).unwrap();
                 let chosen = if questions == 0 { (right + 1) % card.choices().len() } else { right };

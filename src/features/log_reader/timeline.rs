@@ -10,7 +10,7 @@ use recraft_trace::timeline::{Span, Status};
 use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::timeline as words;
 use recraft_trace_scene::timeline::{
-    Chart, Document, Group, Look, Piece, Row, Tick, overlap, share, svg, view_around,
+    Chart, Document, Group, Piece, PieceKind, Row, Tick, overlap, share, svg, view_around,
 };
 use yew::prelude::*;
 
@@ -64,7 +64,9 @@ impl Handling {
         match msg {
             TimelineMsg::Press(piece) => {
                 let Some(view) = view else { return };
-                if let (Look::NoLeader | Look::PerhapsNoLeader, Some(event)) = (piece.look, piece.event) {
+                if let (PieceKind::NoLeader | PieceKind::PerhapsNoLeader, Some(event)) =
+                    (piece.look, piece.event)
+                {
                     shown.choose_outage_in_view(event);
                 }
                 let outage = shown.chosen_outage();
@@ -291,7 +293,7 @@ fn chart(props: &Props) -> Html {
         .children(chart.shaded().map(shade))
         .child(el("div").children(chart.ticks.iter().map(tick)))
         .child(span("present"));
-    let sample = |look: Look| {
+    let sample = |look: PieceKind| {
         el("li").child(span("sample").class(class(look)).style(ink(look, *theme))).child(look.words())
     };
     let rows = (0..).zip(&chart.rows).map(|(place, one)| row(place, one, props));
@@ -360,20 +362,20 @@ fn place(piece: &Piece) -> String {
     format!("--from:{};--length:{}", percent(piece.from), percent(piece.until - piece.from))
 }
 
-fn ink(look: Look, theme: Theme) -> String {
+fn ink(look: PieceKind, theme: Theme) -> String {
     format!("--look:{}", rgb(look.ink(), theme).hex())
 }
 
-const fn class(look: Look) -> &'static str {
+const fn class(look: PieceKind) -> &'static str {
     match look {
-        Look::Member(Status::Leads) => "is-leader",
-        Look::Member(Status::Follows) => "is-follower",
-        Look::Member(Status::Down) => "is-down",
-        Look::Member(Status::Silent) => "is-silent",
-        Look::Member(Status::Unknown) => "is-unknown",
-        Look::Unanswered => "is-unanswered",
-        Look::PerhapsNoLeader => "perhaps-no-leader",
-        Look::NoLeader => "no-leader",
-        Look::NoMajority => "no-majority",
+        PieceKind::Member(Status::Leads) => "is-leader",
+        PieceKind::Member(Status::Follows) => "is-follower",
+        PieceKind::Member(Status::Down) => "is-down",
+        PieceKind::Member(Status::Silent) => "is-silent",
+        PieceKind::Member(Status::Unknown) => "is-unknown",
+        PieceKind::Unanswered => "is-unanswered",
+        PieceKind::PerhapsNoLeader => "perhaps-no-leader",
+        PieceKind::NoLeader => "no-leader",
+        PieceKind::NoMajority => "no-majority",
     }
 }

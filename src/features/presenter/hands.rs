@@ -2,7 +2,7 @@
 
 use recraft_i18n::full_width::narrowed;
 use recraft_i18n::t;
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 use recraft_protocol::table::Table;
 use recraft_session::LessonCard;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ pub struct Hands(Table<(usize, usize), u32>);
 /// The beat of the question that the card shows or answers.
 fn question(card: &LessonCard) -> Option<usize> {
     let mut beats = card.lesson.script.beats.iter().take(card.place + 1);
-    beats.rposition(|beat| matches!(beat.says, Says::Question { .. }))
+    beats.rposition(|beat| matches!(beat.says, BeatText::Question { .. }))
 }
 
 impl Hands {

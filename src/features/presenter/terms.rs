@@ -2,7 +2,7 @@
 
 use recraft_i18n::t;
 use recraft_protocol::types::{ClusterId, EpochTerm, NodeId, Term};
-use recraft_scene::facts::Facts;
+use recraft_scene::facts::SceneFacts;
 use recraft_scene::palette::{Tone, rgb};
 use recraft_session::{Selection, Session};
 
@@ -23,7 +23,7 @@ enum Leader {
 /// The terms of the selected cluster, or of the first one.
 pub fn terms(page: &Page) -> Option<Element> {
     let session = &page.session;
-    let facts = Facts::of(session.world());
+    let facts = SceneFacts::of(session.world());
     let selected = match session.selection() {
         Some(Selection::Cluster(cluster)) => facts.cluster(cluster),
         Some(Selection::Node(node)) => facts.clusters.iter().find(|cluster| cluster.nodes.contains(node)),

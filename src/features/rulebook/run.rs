@@ -5,7 +5,7 @@ use recraft_explain::words::checks::title;
 use recraft_explain::words::rulebook::{caveat, cost, demand};
 use recraft_i18n::punctuation::signs;
 use recraft_i18n::{t, tn};
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 use recraft_rules::book::{Harm, LineSet};
 use recraft_scenario::rulebook::{LineRun, main_violation};
 use recraft_session::input::Intent;
@@ -160,7 +160,7 @@ fn captions(shown: RulebookPage, run: LineRun, card: &LessonCard, page: &Page) -
     let last = beats.len().saturating_sub(1);
     let place = card.place.min(last);
     let step = |index: usize| {
-        let Says::Caption { text, phrases, .. } = &beats[index].says else { return div("run-step") };
+        let BeatText::Caption { text, phrases, .. } = &beats[index].says else { return div("run-step") };
         div("run-step")
             .child(names.paragraph_with(text, phrases))
             .child((index == last).then(|| verdict(run, index == place, page)))

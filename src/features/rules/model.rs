@@ -5,7 +5,7 @@ use std::rc::Rc;
 use recraft_explain::words::lists::sentence;
 use recraft_explain::words::recap::recap;
 use recraft_explain::words::rules::{rule_subject, wrong_rule};
-use recraft_explain::words::{Kind, checks, violations};
+use recraft_explain::words::{SentenceKind, checks, violations};
 use recraft_i18n::{NUMBERS, t};
 use recraft_protocol::rules::Rule;
 use recraft_rules::book::{LineSet, function_without};
@@ -178,7 +178,7 @@ impl Rules {
             at_us: 0,
             command: Command::SetRules { text: self.text.as_str().to_owned() },
         });
-        if rule_subject(self.rule) != Kind::Election {
+        if rule_subject(self.rule) != SentenceKind::Election {
             let command = Command::Load { clients: 2, pause_us: 400_000 };
             run.commands.push(TimedCommand { at_us: 500_000, command });
         }

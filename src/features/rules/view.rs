@@ -6,7 +6,7 @@ use recraft_explain::words::rules::{answer_words, rule_hints, rule_question, rul
 use recraft_i18n::punctuation::signs;
 use recraft_i18n::{t, tn};
 use recraft_rules::book::LineSet;
-use recraft_rules::{Flaw, Line};
+use recraft_rules::{Flaw, WitnessLine};
 use recraft_search::explore::rule_check::Effort;
 use recraft_session::Action;
 use yew::prelude::*;
@@ -79,7 +79,7 @@ fn take_back(rules: &Rules, on: &Callback<Msg>) -> Option<Element> {
     rules.text.has_earlier().then(button)
 }
 
-fn line(line: &Line) -> Element {
+fn line(line: &WitnessLine) -> Element {
     let seen: Vec<String> = line.seen.iter().map(|(written, value)| format!("{written} = {value}")).collect();
     el("li")
         .class("code-line")

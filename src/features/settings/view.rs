@@ -1,7 +1,7 @@
 //! The settings of a run: its network and clients, timing, Raft extensions, and deliberate mistakes. Each change is a command
 //! of the run, and applies from that moment on.
 
-use recraft_explain::words::Kind;
+use recraft_explain::words::SentenceKind;
 use recraft_explain::words::settings::{mistake_meaning, mistake_title, subject};
 use recraft_i18n::t;
 use recraft_protocol::mistakes::Mistake;
@@ -72,7 +72,7 @@ pub fn raft_extensions(props: &Props) -> Html {
         all.map(|(nth, extension)| one(nth, extension, now, on)).collect()
     };
     div("switches")
-        .children(Kind::ALL.map(|subject| group(subject, switches(subject))))
+        .children(SentenceKind::ALL.map(|subject| group(subject, switches(subject))))
         .child(programs(now, on))
         .into()
 }
@@ -103,7 +103,7 @@ pub fn mistakes(props: &Props) -> Html {
         .child(p("lead").child(t!(
             "Each switch breaks one rule of the protocol, from this moment of the run on. The safety checks show what goes wrong."
         )))
-        .children(Kind::ALL.map(|asked| {
+        .children(SentenceKind::ALL.map(|asked| {
             let all = Mistake::ALL.into_iter().filter(|&mistake| subject(mistake) == asked);
             group(asked, all.map(|mistake| wrong(mistake, now, on)).collect())
         }))
@@ -123,7 +123,7 @@ const fn set(settings: Settings) -> Action {
     Action::Do(Command::SetSettings { settings })
 }
 
-fn group(subject: Kind, rows: Vec<Html>) -> Html {
+fn group(subject: SentenceKind, rows: Vec<Html>) -> Html {
     if rows.is_empty() {
         return Html::default();
     }

@@ -5,7 +5,7 @@
 
 use recraft_history::Moment;
 use recraft_i18n::t;
-use recraft_lesson::{Layout, Lesson, Says};
+use recraft_lesson::{BeatText, Layout, Lesson};
 use recraft_protocol::edition::Edition;
 use recraft_scenario::write::time;
 use recraft_session::{LessonCard, RulebookPage, Session, YouCard};
@@ -298,7 +298,7 @@ impl<'a> OnStage<'a> {
         let script = &card.lesson.script;
         let mut later = card.place + 1..script.beats.len();
         if card.asks() {
-            return later.find(|&place| matches!(script.beats[place].says, Says::Answer { .. }));
+            return later.find(|&place| matches!(script.beats[place].says, BeatText::Answer { .. }));
         }
         let is_later = |moment: Moment| moment > self.session.history().moment();
         let next = later.find(|&place| is_later(script.beats[place].at));

@@ -21,7 +21,7 @@ use recraft_scene::view::View;
 use recraft_session::Action;
 use recraft_session::link::parse;
 use recraft_share::scenario::{BEGINS as SCENARIO_LINK, ScenarioLink};
-use recraft_share::{BODY_MAX, Bad, Packing, Shared, TEXT_MAX, WORTH_PACKING, library, text};
+use recraft_share::{BODY_MAX, LinkError, Packing, Shared, TEXT_MAX, WORTH_PACKING, library, text};
 use yew::Callback;
 
 use crate::activity::Opening;
@@ -206,7 +206,7 @@ impl Sharing {
                 if number != self.links => {}
             SharingMsg::LibraryRuns(_, content, file) => {
                 let coming = file
-                    .ok_or(Bad::NoLibrary)
+                    .ok_or(LinkError::NoLibrary)
                     .and_then(|file| IncomingRun::read(&content, &library::read(&file)));
                 match coming {
                     Ok(coming) => self.expect(page, coming),
@@ -244,8 +244,8 @@ impl Sharing {
         form.omission = address.omission;
     }
 
-    fn open_content(&mut self, page: &mut Page, linked: Linked, content: Vec<u8>) -> Result<(), Bad> {
-        let text = |content| String::from_utf8(content).map_err(|_| Bad::Spoilt);
+    fn open_content(&mut self, page: &mut Page, linked: Linked, content: Vec<u8>) -> Result<(), LinkError> {
+        let text = |content| String::from_utf8(content).map_err(|_| LinkError::Spoilt);
         match linked {
             Linked::Run if Shared::needs_library(&content) => {
                 let on = page.on.clone();
@@ -353,7 +353,7 @@ impl Sharing {
         });
     }
 
-    fn refuse(&mut self, bad: &Bad) {
+    fn refuse(&mut self, bad: &LinkError) {
         let text = t!(
             "This link cannot be opened. {bad} The run on this page has not changed.",
             bad = bad.to_string()
@@ -430,7 +430,7 @@ impl Sharing {
 }
 
 /// Passes the bytes in a link to `then`. They can have at most `bytes_max` bytes.
-fn unpack(code: &str, bytes_max: usize, then: impl FnOnce(Result<Vec<u8>, Bad>) + 'static) {
+fn unpack(code: &str, bytes_max: usize, then: impl FnOnce(Result<Vec<u8>, LinkError>) + 'static) {
     match text::read(code) {
         Ok((Packing::Deflated, packed)) => pack(Way::Unpack, packed, bytes_max, then),
         read => then(read.map(|(_, bytes)| bytes)),

@@ -8,7 +8,7 @@ use recraft_session::{Action, Selection, Session, Speed, Travel, selection_numbe
 use recraft_share::library::LibraryRun;
 use recraft_share::origin::{Origin, in_common};
 use recraft_share::scenario::ScenarioLink;
-use recraft_share::{BODY_MAX, Bad, Packing, Shared, text};
+use recraft_share::{BODY_MAX, LinkError, Packing, Shared, text};
 use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
 
@@ -63,7 +63,7 @@ impl IncomingRun {
     ///
     /// # Errors
     /// Says what is wrong with the code.
-    pub fn read(code: &[u8], library: &[LibraryRun]) -> Result<Self, Bad> {
+    pub fn read(code: &[u8], library: &[LibraryRun]) -> Result<Self, LinkError> {
         let shared = Shared::read(code, library)?;
         let (preset, title) = match &shared.origin {
             Origin::Preset(preset) => (Some(*preset), None),
@@ -110,7 +110,7 @@ fn title_of(run: &Run) -> String {
 ///
 /// # Errors
 /// If the run is too long for a link.
-pub fn shared(session: &Session, from_the_beginning: bool, tab: Option<Tab>) -> Result<Vec<u8>, Bad> {
+pub fn shared(session: &Session, from_the_beginning: bool, tab: Option<Tab>) -> Result<Vec<u8>, LinkError> {
     let history = &*session.history_to_share();
     let mut looks =
         Looks { speed: session.playback().speed, tab, selection: session.selection(), logs: false };
@@ -162,7 +162,7 @@ impl NewLink {
     ///
     /// # Errors
     /// If the run is too long for a link.
-    pub fn of(session: &Session, from_the_beginning: bool, tab: Option<Tab>) -> Result<Self, Bad> {
+    pub fn of(session: &Session, from_the_beginning: bool, tab: Option<Tab>) -> Result<Self, LinkError> {
         let Some(text) = text_to_share(session) else {
             let content = shared(session, from_the_beginning, tab)?;
             return Ok(Self { content, kind: Kind::Run });

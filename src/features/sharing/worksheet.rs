@@ -3,7 +3,7 @@
 use recraft_explain::words::turn as words;
 use recraft_i18n::punctuation::two_sentences;
 use recraft_i18n::t;
-use recraft_lesson::{Kind, Layout, Says, with_node_names};
+use recraft_lesson::{BeatText, Layout, SymbolKind, with_node_names};
 use recraft_scene::board::worksheet as pictures;
 use recraft_scene::compose::still_at;
 use recraft_scene::palette::Theme;
@@ -51,7 +51,7 @@ impl Sheet {
             ..View::sized(WIDTH, height)
         };
         // The sheet has no caption that could light anything, and its rows are filled in with terms.
-        let cue = cue(stage.activity, session, view.theme).unlit().showing(Kind::Terms);
+        let cue = cue(stage.activity, session, view.theme).unlit().showing(SymbolKind::Terms);
         let (question, choices) = question(session);
         let alone = if session.sees_only_own_node() { session.you() } else { None };
         let Some(node) = alone else {
@@ -78,7 +78,7 @@ fn question(session: &Session) -> (String, Vec<String>) {
     }
     let card = session.lesson();
     match card.as_ref().and_then(|card| card.says()) {
-        Some(Says::Question { text, choices, .. }) => (
+        Some(BeatText::Question { text, choices, .. }) => (
             with_node_names(text, names),
             choices.iter().map(|choice| with_node_names(choice, names)).collect(),
         ),
@@ -87,7 +87,7 @@ fn question(session: &Session) -> (String, Vec<String>) {
         says => {
             let next = t!("What happens next? Write the terms of the entries into the empty rows.");
             // What comes next depends on the move, which the picture does not show.
-            if let Some(Says::Caption { text, your_move: Some(_), .. }) = says {
+            if let Some(BeatText::Caption { text, your_move: Some(_), .. }) = says {
                 return (two_sentences(with_node_names(text, names), next), Vec::new());
             }
             (next.into(), Vec::new())

@@ -1,7 +1,7 @@
 //! Decides what the picture on the stage shows, and draws it.
 
 use recraft_i18n::t;
-use recraft_lesson::{Cue, Kind, Layout, Spot};
+use recraft_lesson::{Cue, Layout, Spot, SymbolKind};
 use recraft_scene::compose::{frame, frame_with};
 use recraft_scene::first_screen;
 use recraft_scene::geometry::{Point, pt};
@@ -66,7 +66,7 @@ impl Stage {
     fn scene_of_run(&mut self, real_ms: f64, view: &View, page: &Page) -> Scene {
         let mut cue = Cue { pointed: self.pointed, ..cue(page.activity(), &page.session, view.theme) };
         if self.answers(page).safe {
-            cue = cue.showing(Kind::Band);
+            cue = cue.showing(SymbolKind::Band);
         }
         scene_of(&page.session, view, &cue, &mut self.motion, seconds(real_ms))
     }

@@ -1,6 +1,6 @@
 //! The controls for moving through the history: Undo, Redo, and a menu with everything else.
 
-use recraft_history::{Kinds, Stop};
+use recraft_history::{MarkKinds, Stop};
 use recraft_i18n::t;
 use recraft_session::{Action, Travel};
 use yew::prelude::*;
@@ -36,11 +36,11 @@ fn redoing(made: Element, line: &Timeline, on: &Callback<Msg>) -> Element {
 fn choices(line: &Timeline) -> Vec<(&'static str, Vec<(String, Action)>)> {
     let mut stops = vec![
         (t!("Next step"), t!("Previous step"), Stop::NamedStep),
-        (t!("Next election"), t!("Previous election"), Stop::At(Kinds::ELECTIONS)),
-        (t!("Next commit"), t!("Previous commit"), Stop::At(Kinds::COMMITS)),
-        (t!("Next reconfiguration"), t!("Previous reconfiguration"), Stop::At(Kinds::RECONFIGURATIONS)),
-        (t!("Next command or fault"), t!("Previous command or fault"), Stop::At(Kinds::COMMANDS)),
-        (t!("Next violation"), t!("Previous violation"), Stop::At(Kinds::VIOLATIONS)),
+        (t!("Next election"), t!("Previous election"), Stop::At(MarkKinds::ELECTIONS)),
+        (t!("Next commit"), t!("Previous commit"), Stop::At(MarkKinds::COMMITS)),
+        (t!("Next reconfiguration"), t!("Previous reconfiguration"), Stop::At(MarkKinds::RECONFIGURATIONS)),
+        (t!("Next command or fault"), t!("Previous command or fault"), Stop::At(MarkKinds::COMMANDS)),
+        (t!("Next violation"), t!("Previous violation"), Stop::At(MarkKinds::VIOLATIONS)),
     ];
     if let Some(node) = line.node {
         stops.push((

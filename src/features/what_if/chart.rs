@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_experiment::drawing::{Frame, Mark, Position, RealStrip, Strip};
+use recraft_experiment::drawing::{ChartMark, Frame, Position, RealStrip, Strip};
 use recraft_experiment::{Chart, Real, Row, Value};
 use recraft_i18n::{t, tn};
 use yew::prelude::*;
@@ -193,21 +193,21 @@ fn strip(props: &Props, case: usize, row: &Row) -> Element {
 }
 
 /// The picture of the dots is stretched to the width of the page. A mark is an element of its own, and so keeps its shape.
-fn mark(mark: Mark) -> Option<Element> {
+fn mark(mark: ChartMark) -> Option<Element> {
     let (class, position) = match mark {
-        Mark::Cross(position) => ("cross", position),
-        Mark::Published(position) => ("published", position),
-        Mark::WithoutLeader(position) => ("leaderless", position),
-        Mark::Median(position) => ("median", position),
-        Mark::P95(position) => ("p95", position),
-        Mark::Observed { low, high } => {
+        ChartMark::Cross(position) => ("cross", position),
+        ChartMark::Published(position) => ("published", position),
+        ChartMark::WithoutLeader(position) => ("leaderless", position),
+        ChartMark::Median(position) => ("median", position),
+        ChartMark::P95(position) => ("p95", position),
+        ChartMark::Observed { low, high } => {
             return Some(el("i").class("observed").style(format!(
                 "{};--wide:{:.2}%",
                 at(low),
                 100.0 * (high - low)
             )));
         }
-        Mark::Interval { low, high } => {
+        ChartMark::Interval { low, high } => {
             let [low, high] = [low, high].map(|end| match end {
                 Position::OnAxis(share) => share,
                 Position::Never => 1.0,

@@ -10,7 +10,7 @@ use recraft_explain::why::{Answer, Cause, Finding, Question, Verdict};
 use recraft_explain::words::lists::duration;
 use recraft_history::edit::{Edit, Pin};
 use recraft_i18n::{NodeNames, t};
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_session::aids::{FaultKind, Subject, Why, can_be_mapped, second_fault};
@@ -91,7 +91,7 @@ fn way_to_sandbox(page: &Page) -> Option<Element> {
         .script
         .beats
         .iter()
-        .all(|beat| matches!(beat.says, Says::Caption { your_move: None, .. }));
+        .all(|beat| matches!(beat.says, BeatText::Caption { your_move: None, .. }));
     let is_free = only_tells || matches!(page.activity(), Activity::Library(_));
     if !is_free || session.is_puzzle() || session.origin.task.is_some() || !page.activity().is_scenario() {
         return None;

@@ -1,7 +1,7 @@
 //! What a level adds to the card of a lesson.
 
 use recraft_i18n::t;
-use recraft_lesson::{Part, Says};
+use recraft_lesson::{BeatText, Part};
 use recraft_session::LessonCard;
 use yew::prelude::*;
 
@@ -60,7 +60,7 @@ fn follows_turn(card: &LessonCard) -> bool {
 /// Whether the card shows the answer to a turn, and the reader has given it.
 pub fn is_right_answer(card: &LessonCard) -> bool {
     let chosen = card.chosen.and_then(|place| card.choices().get(place));
-    follows_turn(card) && matches!(card.says(), Some(Says::Answer { text, .. }) if chosen == Some(text))
+    follows_turn(card) && matches!(card.says(), Some(BeatText::Answer { text, .. }) if chosen == Some(text))
 }
 
 fn score(card: &LessonCard) -> Element {

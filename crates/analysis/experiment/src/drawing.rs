@@ -44,7 +44,7 @@ pub enum Position {
 
 /// What a row shows besides its dots. [`Chart::legend`] explains these to the reader.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Mark {
+pub enum ChartMark {
     /// A run that violates a safety property.
     Cross(Position),
     Published(Position),
@@ -80,7 +80,7 @@ pub struct Strip {
     /// The distance between two dots of a stack.
     pitch: f32,
     /// A later mark covers an earlier one.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<ChartMark>,
 }
 
 impl Strip {
@@ -168,31 +168,31 @@ fn stacks(chart: &Chart, dots: &[Sample], steps: u16) -> Vec<Stack> {
     stacks
 }
 
-fn marks(chart: &Chart, row: &Row, crosses_max: usize) -> Vec<Mark> {
+fn marks(chart: &Chart, row: &Row, crosses_max: usize) -> Vec<ChartMark> {
     let position = |value: Value| match value {
         Value::Never => Position::Never,
         value => Position::OnAxis(chart.axis.share(value)),
     };
     let violated = row.dots.iter().filter(|dot| row.violated.binary_search(&dot.nth).is_ok());
-    let mut marks: Vec<Mark> =
-        violated.take(crosses_max).map(|dot| Mark::Cross(position(dot.value))).collect();
+    let mut marks: Vec<ChartMark> =
+        violated.take(crosses_max).map(|dot| ChartMark::Cross(position(dot.value))).collect();
     for &(_, us) in &row.published {
-        marks.push(Mark::Published(position(Value::Is(us))));
+        marks.push(ChartMark::Published(position(Value::Is(us))));
     }
     if let Some(outage) = row.observed {
         let [low, high] = shares(chart, outage);
-        marks.push(Mark::Observed { low, high });
+        marks.push(ChartMark::Observed { low, high });
     }
     if let Some(us) = row.without_leader_us {
-        marks.push(Mark::WithoutLeader(position(Value::Is(us))));
+        marks.push(ChartMark::WithoutLeader(position(Value::Is(us))));
     }
     let Some(figures) = row.figures else { return marks };
     if let Some([low, high]) = figures.interval {
-        marks.push(Mark::Interval { low: position(low), high: position(high) });
+        marks.push(ChartMark::Interval { low: position(low), high: position(high) });
     }
-    marks.push(Mark::Median(position(figures.median)));
+    marks.push(ChartMark::Median(position(figures.median)));
     if let Some(p95 @ Value::Is(_)) = figures.p95 {
-        marks.push(Mark::P95(position(p95)));
+        marks.push(ChartMark::P95(position(p95)));
     }
     marks
 }

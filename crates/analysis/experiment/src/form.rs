@@ -20,7 +20,9 @@ use recraft_i18n::{NodeNames, t, tn};
 use recraft_lesson::nodes_by_name;
 use recraft_protocol::settings::Delay;
 use recraft_scenario::model::Instruction;
-use recraft_scenario::source::{self, Block, CASES_MAX, Line, Origin, RUNS_MAX, Source, SpanKind, Statement};
+use recraft_scenario::source::{
+    self, Block, CASES_MAX, Origin, RUNS_MAX, Source, SourceLine, SpanKind, Statement,
+};
 use recraft_scenario::unquoted;
 use recraft_scenario::write::{quoted, time};
 use recraft_sim::codec_of_record;
@@ -283,7 +285,7 @@ fn with_window(source: &Source, us: u64) -> Option<String> {
 }
 
 /// The line `measure` with its place, unless it is in a block.
-fn measure_line(source: &Source) -> Option<(usize, &Line)> {
+fn measure_line(source: &Source) -> Option<(usize, &SourceLine)> {
     source.common_lines().find(|(_, line)| matches!(line.instructions(), [.., Instruction::Measure { .. }]))
 }
 

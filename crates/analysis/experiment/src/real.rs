@@ -9,7 +9,7 @@ use recraft_i18n::punctuation::signs;
 use recraft_i18n::{t, tn};
 use recraft_protocol::settings::Delay;
 use recraft_scenario::model::{Instruction, Observed, Order, Quantity, Scenario};
-use recraft_scenario::source::{Line, Origin, Statement};
+use recraft_scenario::source::{Origin, SourceLine, Statement};
 use recraft_sim::order::Order as _;
 use recraft_sim::{codec_of_choice, codec_of_record};
 
@@ -147,7 +147,7 @@ impl Real {
 }
 
 fn is_assumed(scenario: &Scenario) -> bool {
-    scenario.text.lines().map(Line::read).any(|line| {
+    scenario.text.lines().map(SourceLine::read).any(|line| {
         matches!(line.statement, Some(Statement::Observed(_) | Statement::AlsoObserved(_)))
             && line.origin() == Some(Origin::Assumed)
     })

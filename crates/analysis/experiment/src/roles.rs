@@ -12,7 +12,7 @@ use recraft_i18n::t;
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scenario::model::Present;
-use recraft_scenario::source::{Line, SpanKind};
+use recraft_scenario::source::{SourceLine, SpanKind};
 use recraft_scenario::write::{self, time};
 use recraft_sim::command::{Command, CommandKind, TimedCommand};
 use recraft_sim::order::Order;
@@ -305,7 +305,7 @@ impl Writer<'_> {
             Command::CutLink { from, to } => self.link("cut", *from, *to),
             Command::MendLink { from, to } => self.link("restore", *from, *to),
             _ => {
-                let line = self.with_roles(&Line::read(&line), command, later);
+                let line = self.with_roles(&SourceLine::read(&line), command, later);
                 self.lines.push(line);
             }
         }
@@ -313,7 +313,7 @@ impl Writer<'_> {
     }
 
     /// The line of a command, with roles and names in the place of the nodes that it hits.
-    fn with_roles(&mut self, line: &Line, command: &Command, later: &[TimedCommand]) -> String {
+    fn with_roles(&mut self, line: &SourceLine, command: &Command, later: &[TimedCommand]) -> String {
         let mut changes = Vec::new();
         for span in &line.spans {
             if let SpanKind::Node(node) = span.kind

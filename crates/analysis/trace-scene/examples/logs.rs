@@ -9,7 +9,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use recraft_scene::palette::Theme;
-use recraft_scene::spacetime::{self, Look};
+use recraft_scene::spacetime::{self, DiagramSettings};
 use recraft_scene::svg::svg;
 use recraft_scene::view::{BoardView, View};
 use recraft_trace::rules::{Broken, broken, check};
@@ -83,7 +83,7 @@ fn draw(trace: &Trace, stem: &Path) -> std::io::Result<()> {
 
 /// The events around a moment.
 fn space_time(moment: &Logged<'_>, size: &Size) -> String {
-    let look = Look {
+    let look = DiagramSettings {
         width: size.width,
         height: size.height / 2.0,
         theme: Theme::Light,

@@ -11,7 +11,7 @@ use recraft_scene::kin::hue_of_first;
 use recraft_scene::spacetime::chronicle::{
     Axis, Chronicle, Colour, Event, Life, Period, Standing, Way, Waypoint,
 };
-use recraft_scene::spacetime::diagram::{Diagram, Look};
+use recraft_scene::spacetime::diagram::{Diagram, DiagramSettings};
 use recraft_scene::spacetime::lives::Sign;
 use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_trace::event::{Cluster, MessageId, Role, Term, What};
@@ -24,12 +24,12 @@ const NAME_MAX: usize = 7;
 
 /// Draws a part of a log, as if each event took `event_us` microseconds. Events are numbered as in the trace.
 #[must_use]
-pub fn diagram(log: &Logged<'_>, event_us: f64, look: &Look<'_>) -> Diagram {
+pub fn diagram(log: &Logged<'_>, event_us: f64, look: &DiagramSettings<'_>) -> Diagram {
     Diagram::draw(&chronicle(log, event_us, look), look)
 }
 
 /// The part of a log that `look` shows, as if each event took `event_us` microseconds.
-fn chronicle<'a>(log: &'a Logged<'a>, event_us: f64, look: &Look<'_>) -> Chronicle<'a> {
+fn chronicle<'a>(log: &'a Logged<'a>, event_us: f64, look: &DiagramSettings<'_>) -> Chronicle<'a> {
     let trace = log.trace;
     let count = trace.events().len();
     let first = (look.from_us / event_us).ceil().max(0.0) as usize;
@@ -194,7 +194,7 @@ mod tests {
     fn diagram_of(text: &str, from: f64, events: f64, event_px: f32) -> Diagram {
         let trace = open(&[Source { name: "log", text }]).unwrap();
         let log = Logged { trace: &trace, event: 2, share: 0.0, selected: None, broken: None };
-        let look = Look {
+        let look = DiagramSettings {
             width: NAMES + event_px * events as f32,
             height: AXIS + 80.0,
             theme: Theme::Light,

@@ -235,7 +235,7 @@ pub enum NewHistory {
 
 /// The facts about a node after an event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Facts {
+pub struct LoggedFacts {
     /// The node starts again without any data, so earlier facts about it no longer apply. This happens if a
     /// file contains several runs.
     pub fresh: bool,
@@ -285,7 +285,7 @@ pub struct Facts {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Kind {
+pub enum MessageKind {
     /// A candidate asks for a vote.
     #[default]
     Vote,
@@ -303,7 +303,7 @@ pub enum Kind {
     Other(Arc<str>),
 }
 
-impl Kind {
+impl MessageKind {
     /// The kind with this name in the common format.
     pub(crate) fn named(name: &str) -> Self {
         match name {
@@ -324,22 +324,22 @@ impl Kind {
 pub struct Message {
     pub from: Option<Node>,
     pub to: Option<Node>,
-    pub kind: Kind,
+    pub kind: MessageKind,
     pub term: Option<Term>,
-    /// With [`Kind::Append`]: the entry before the first one.
+    /// With [`MessageKind::Append`]: the entry before the first one.
     pub previous: Option<Position>,
-    /// With [`Kind::Append`]: the entries. `None` if the trace does not say whether there are any.
+    /// With [`MessageKind::Append`]: the entries. `None` if the trace does not say whether there are any.
     pub entries: Option<Vec<Entry>>,
-    /// With [`Kind::Vote`]: the last entry of the candidate. With [`Kind::Snapshot`]: the last entry in the
+    /// With [`MessageKind::Vote`]: the last entry of the candidate. With [`MessageKind::Snapshot`]: the last entry in the
     /// snapshot.
     pub last: Option<Position>,
     pub commit: Option<u64>,
     /// In responses: whether the vote was granted, or the entries were accepted.
     pub ok: Option<bool>,
-    /// With [`Kind::AppendResponse`]: the follower's log is the same as the leader's up to this index.
+    /// With [`MessageKind::AppendResponse`]: the follower's log is the same as the leader's up to this index.
     pub matched: Option<u64>,
     /// The last index that it is about. Then `entries` can leave out those that the sender has sent before in this
-    /// term. With [`Kind::Vote`]: the highest index that `last` can mean.
+    /// term. With [`MessageKind::Vote`]: the highest index that `last` can mean.
     pub until: Option<u64>,
     /// In responses: the message to which it responds. Readers give its number, as for sending and receiving.
     pub request: Option<MessageId>,
@@ -357,7 +357,7 @@ pub struct Message {
 impl Message {
     /// A message without any more details.
     #[must_use]
-    pub fn new(kind: Kind, from: Option<Node>, to: Option<Node>, term: Option<Term>) -> Self {
+    pub fn new(kind: MessageKind, from: Option<Node>, to: Option<Node>, term: Option<Term>) -> Self {
         Self { from, to, kind, term, ..Self::default() }
     }
 
@@ -429,7 +429,7 @@ pub enum What {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Line {
+pub struct FileLine {
     /// Counted from 0.
     pub file: u32,
     /// Counted from 1. 0 means that the event does not come from a file.
@@ -439,12 +439,12 @@ pub struct Line {
 /// Something that happened at a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
-    pub line: Line,
+    pub line: FileLine,
     /// In microseconds.
     pub time_us: Option<u64>,
     pub node: Node,
     pub what: What,
-    pub facts: Facts,
+    pub facts: LoggedFacts,
 }
 
 impl Event {

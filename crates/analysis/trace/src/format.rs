@@ -1,6 +1,6 @@
 //! The common trace format: JSON lines. `docs/trace-format.md` is the specification.
 //!
-//! The first line is a [`Header`], and every other line is a [`Line`]. Both can be written with serde.
+//! The first line is a [`Header`], and every other line is a [`EventRecord`]. Both can be written with serde.
 
 use std::sync::Arc;
 
@@ -47,7 +47,7 @@ impl Serialize for Term {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Kind {
+pub enum EventKind {
     State,
     Send,
     Receive,
@@ -81,11 +81,11 @@ pub struct Config {
 
 /// One event. Only `node` and `event` are required.
 #[derive(Clone, Debug, Default, Serialize)]
-pub struct Line {
+pub struct EventRecord {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub t: Option<u64>,
     pub node: Arc<str>,
-    pub event: Kind,
+    pub event: EventKind,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cluster: Option<Arc<str>>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -160,10 +160,10 @@ pub struct Line {
     pub value: Option<Option<Arc<str>>>,
 }
 
-impl Line {
+impl EventRecord {
     /// An event without any more details.
     #[must_use]
-    pub fn new(node: Arc<str>, event: Kind) -> Self {
+    pub fn new(node: Arc<str>, event: EventKind) -> Self {
         Self { node, event, ..Self::default() }
     }
 }

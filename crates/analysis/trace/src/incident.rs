@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use recraft_i18n::t;
 
-use crate::event::{Cluster, Config, Connection, Kind, Node, Role, What};
+use crate::event::{Cluster, Config, Connection, MessageKind, Node, Role, What};
 use crate::leadership::{Election, Gap, GapKind, Length, Onset, OnsetKind, Reason, Timers};
 use crate::read::System;
 use crate::trace::Trace;
@@ -249,10 +249,12 @@ impl Known {
         if let Some(message) = trace.message_at(at) {
             named.extend(message.from);
             named.extend(message.to);
-            if let (Kind::VoteResponse, Some(true), Some(voter)) = (&message.kind, message.ok, message.from) {
+            if let (MessageKind::VoteResponse, Some(true), Some(voter)) =
+                (&message.kind, message.ok, message.from)
+            {
                 self.voted.insert(voter, at);
             }
-            if message.kind == Kind::PreVote {
+            if message.kind == MessageKind::PreVote {
                 self.with_pre_vote.extend(message.from);
             }
         }

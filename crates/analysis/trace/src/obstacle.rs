@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::event::{Event, Kind, Message, Node, Position, Role, Term, What};
+use crate::event::{Event, Message, MessageKind, Node, Position, Role, Term, What};
 use crate::leadership::Gap;
 use crate::trace::Trace;
 use crate::wire::ballots::tally;
@@ -67,7 +67,7 @@ pub fn obstacle(trace: &Trace, gap: &Gap) -> Option<Obstacle> {
             seen.last_candidate = Some((event.node, at));
         }
         let is_decided =
-            |message: &Message| message.kind == Kind::VoteResponse && gap.is_decided(message.term);
+            |message: &Message| message.kind == MessageKind::VoteResponse && gap.is_decided(message.term);
         match event.what {
             What::Sent(id) | What::Received(id) if is_decided(trace.message(id)) => {}
             What::Sent(id) => seen.message(trace.message(id), event.node, event.facts.last),
@@ -118,13 +118,13 @@ impl Seen {
     fn message(&mut self, message: &Message, node: Node, own_last: Option<Position>) {
         let (Some(from), Some(to)) = (message.from, message.to) else { return };
         match (&message.kind, message.ok) {
-            (Kind::Vote | Kind::PreVote, _) => {
+            (MessageKind::Vote | MessageKind::PreVote, _) => {
                 self.asked.insert((from, to));
                 self.last.extend(message.last.map(|last| (from, last)));
             }
-            (Kind::VoteResponse | Kind::PreVoteResponse, ok) => {
+            (MessageKind::VoteResponse | MessageKind::PreVoteResponse, ok) => {
                 self.refusing.retain(|other| *other != from);
-                if let (Kind::VoteResponse, Some(true), Some(term)) = (&message.kind, ok, message.term)
+                if let (MessageKind::VoteResponse, Some(true), Some(term)) = (&message.kind, ok, message.term)
                     && node == to
                 {
                     let votes = self.received.entry((to, term)).or_default();
@@ -145,7 +145,7 @@ impl Seen {
                     }
                 }
             }
-            (Kind::Append | Kind::Snapshot, _) => self.refusing.retain(|other| *other != to),
+            (MessageKind::Append | MessageKind::Snapshot, _) => self.refusing.retain(|other| *other != to),
             _ => {}
         }
     }

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use crate::event::{
-    Cluster, Config, Entry, Event, Facts, Kind, Message, MessageId, Node, NodeSet, Role, Term, Vote, What,
+    Cluster, Config, Entry, Event, LoggedFacts, Message, MessageId, MessageKind, Node, NodeSet, Role, Term,
+    Vote, What,
 };
 use crate::log::Log;
 
@@ -65,8 +66,8 @@ impl NodeState {
                 // A node ignores messages from older terms.
                 let is_current = message.term.is_none() || message.term >= self.term;
                 match message.kind {
-                    Kind::Append if is_current => self.arrived = Some(id),
-                    Kind::Snapshot if is_current => {
+                    MessageKind::Append if is_current => self.arrived = Some(id),
+                    MessageKind::Snapshot if is_current => {
                         self.arrived = None;
                         self.forget_uncommitted(0);
                     }
@@ -75,7 +76,7 @@ impl NodeState {
             }
             What::Sent(id) if !logs_all => {
                 let message = &messages[id.0];
-                if message.kind == Kind::Append
+                if message.kind == MessageKind::Append
                     && self.role == Some(Role::Leader)
                     && message.term == self.term
                 {
@@ -146,7 +147,7 @@ impl NodeState {
 
     /// If a follower accepts entries, they are in its log.
     fn respond(&mut self, message: &Message, messages: &[Message], edit: &mut Edit) {
-        if message.kind != Kind::AppendResponse || message.ok.is_none() {
+        if message.kind != MessageKind::AppendResponse || message.ok.is_none() {
             return;
         }
         let Some(arrived) = self.arrived.take().map(|id| &messages[id.0]) else { return };
@@ -166,7 +167,7 @@ impl NodeState {
         }
     }
 
-    fn learn(&mut self, node: Node, facts: &Facts) {
+    fn learn(&mut self, node: Node, facts: &LoggedFacts) {
         if facts.cluster.is_some() && facts.cluster != self.cluster {
             self.cluster = facts.cluster;
             self.role = None;
@@ -202,7 +203,7 @@ impl NodeState {
         }
     }
 
-    fn write(&mut self, facts: &Facts, leads: bool, messages: &[Message], edit: &mut Edit) {
+    fn write(&mut self, facts: &LoggedFacts, leads: bool, messages: &[Message], edit: &mut Edit) {
         if let Some(snapshot) = facts.snapshot {
             self.log.start_after(snapshot);
         }

@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::change::Change;
 use crate::clock::{clock, exact_clock, shown};
-use crate::event::{Cluster, Event, Ground, Line, Message, MessageId, Node, What};
+use crate::event::{Cluster, Event, FileLine, Ground, Message, MessageId, Node, What};
 use crate::leadership::{Crowns, Election, Gap, Leadership, Timers};
 use crate::read::{Format, Found, Notice, Record, Records, System, Unread};
 use crate::state::{Edit, NodeState};
@@ -287,7 +287,7 @@ impl Trace {
 
     /// The event from this line of a file, or the last event before it.
     #[must_use]
-    pub fn event_at_line(&self, line: Line) -> Option<usize> {
+    pub fn event_at_line(&self, line: FileLine) -> Option<usize> {
         let before = self
             .events
             .iter()

@@ -9,8 +9,8 @@ use std::time::Instant;
 use clap::Args;
 use recraft_grading::table::{self, Points};
 use recraft_grading::{
-    Assignment, Class, ClassList, Course, Filling, Finder, Found, Gradebook, Host, Marks, Reading, counting,
-    tally,
+    Assignment, Class, ClassList, ClassMarks, Course, Filling, Finder, Found, Gradebook, Host, Reading,
+    counting, tally,
 };
 use recraft_unpacker::Unpacker;
 
@@ -165,7 +165,7 @@ fn text_of_gradebook(gradebook: Gradebook, options: &Options) -> Result<String, 
 }
 
 /// The command line never guesses what counts. It shows what the teacher can name.
-fn no_task(marks: &Marks) -> String {
+fn no_task(marks: &ClassMarks) -> String {
     let advice = "name at least one task first, for example `recraft grade my-task.scenario handed-in/`";
     match &counting::not_counted(marks)[..] {
         [] => advice.to_owned(),

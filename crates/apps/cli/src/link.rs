@@ -7,7 +7,7 @@ use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
 use recraft_scenario::{Report, write};
 use recraft_share::scenario::{self, ScenarioLink};
-use recraft_share::{Bad, Shared, text};
+use recraft_share::{LinkError, Shared, text};
 
 use crate::library;
 
@@ -118,7 +118,7 @@ fn unpacked(code: &str) -> Result<Vec<u8>, String> {
         .map_err(|bad| cannot_open(&bad))
 }
 
-fn cannot_open(bad: &Bad) -> String {
+fn cannot_open(bad: &LinkError) -> String {
     format!("this link cannot be opened. {bad}")
 }
 

@@ -9,7 +9,7 @@ use recraft_figure::{Style, animation, captioned, evenly, moment, moment_or_end,
 use recraft_history::Moment;
 use recraft_scenario::{Report, play_in_its_edition};
 use recraft_scene::palette::Theme;
-use recraft_scene::spacetime::{self, Diagram, Lives, Look};
+use recraft_scene::spacetime::{self, Diagram, DiagramSettings, Lives};
 
 use crate::files::{complain, load_part, print, save};
 use crate::link;
@@ -137,7 +137,7 @@ fn space_time(report: &Report, options: &Options, at: Moment) -> String {
     let Style { size: (width, height), theme, .. } = style(options);
     // Leave a small space after the last moment, as on the page.
     let span_us = options.span.unwrap_or(at_us).max(1_000) as f64 / PRESENT;
-    let look = Look {
+    let look = DiagramSettings {
         width,
         height,
         theme: Theme::default(),

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use recraft_figure::log_diagram;
-use recraft_trace::event::{Line, Node};
+use recraft_trace::event::{FileLine, Node};
 use recraft_trace::read::phrases;
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule, broken, check, counts, suspected};
 use recraft_trace::words::answer::answer;
@@ -124,13 +124,13 @@ impl Analysis<'_> {
         log_diagram(self.trace, end.saturating_sub(PICTURE_EVENTS)..end, broken, None)
     }
 
-    fn whole_line(&self, line: Line) -> &str {
+    fn whole_line(&self, line: FileLine) -> &str {
         let lines = &self.lines[line.file as usize];
         lines.get((line.number as usize).saturating_sub(1)).copied().unwrap_or_default().trim()
     }
 
     /// The place of a line, and its text.
-    fn line(&self, line: Line) -> (String, String) {
+    fn line(&self, line: FileLine) -> (String, String) {
         let source = &self.sources[line.file as usize];
         let place = if self.sources.len() > 1 {
             format!("{}:{}", source.name, line.number)

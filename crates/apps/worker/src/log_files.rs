@@ -3,7 +3,7 @@
 use recraft_explain::words::lists::duration;
 use recraft_i18n::t;
 use recraft_trace::Trace;
-use recraft_trace::event::Line;
+use recraft_trace::event::FileLine;
 
 use crate::log::LogFile;
 
@@ -32,7 +32,7 @@ impl<'a> LogFiles<'a> {
 
     /// The text of a line. It is empty if the file has no such line.
     #[must_use]
-    pub fn text(self, Line { file, number }: Line) -> &'a str {
+    pub fn text(self, FileLine { file, number }: FileLine) -> &'a str {
         let text = &self.files[file as usize].text;
         let starts = &self.starts.0[file as usize];
         let Some(&from) = starts.get((number as usize).saturating_sub(1)) else { return "" };
@@ -42,7 +42,7 @@ impl<'a> LogFiles<'a> {
 
     /// A line in words. With several files, it includes the file name.
     #[must_use]
-    pub fn place(self, Line { file, number: line }: Line) -> String {
+    pub fn place(self, FileLine { file, number: line }: FileLine) -> String {
         match self.files {
             [_] => t!("line {line}", line),
             files => t!("{file}, line {line}", file = files[file as usize].name, line),

@@ -1,6 +1,6 @@
 //! The sentences about a log. The worker writes them, so that the page's own program does not contain the analysis.
 
-use recraft_trace::event::Line;
+use recraft_trace::event::FileLine;
 use recraft_trace::rules::broken;
 use recraft_trace::wall_clock::zone_name;
 use recraft_trace::words::answer::answer;
@@ -43,8 +43,9 @@ pub struct PeriodLine {
 impl LogStory {
     pub(crate) fn of(Report { trace, findings }: &Report, files: &[LogFile]) -> Self {
         let files = LogFiles { files, starts: &LineStarts::of(files, trace) };
-        let line =
-            |event: usize| trace.events().get(event).map_or(Line { file: 0, number: 1 }, |event| event.line);
+        let line = |event: usize| {
+            trace.events().get(event).map_or(FileLine { file: 0, number: 1 }, |event| event.line)
+        };
         let place = |event| files.place(line(event));
         let when = |event| files.time(trace, event).unwrap_or_else(|| place(event));
         let (periods, periods_left_out) = leaders::excerpt(leaders::periods(trace));

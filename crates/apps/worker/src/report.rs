@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use recraft_sim::codec::{Reader, Unreadable, write_number};
 use recraft_trace::event::{
-    Cause, Cluster, Config, Connection, Entry, Event, Facts, Kind, Line, Message, MessageId, Miss,
-    NewHistory, Node, NodeSet, Operation, Position, Request, Response, Role, Term, Vote, What,
+    Cause, Cluster, Config, Connection, Entry, Event, FileLine, LoggedFacts, Message, MessageId, MessageKind,
+    Miss, NewHistory, Node, NodeSet, Operation, Position, Request, Response, Role, Term, Vote, What,
 };
 use recraft_trace::read::{Dropped, Notice, Unread};
 use recraft_trace::rules::{Broken, Finding, Outcome, Rule};
@@ -172,7 +172,7 @@ records! {
     Position { index, term }
     Entry { index, term, value }
     Config { voters, outgoing, learners, quorum }
-    Facts {
+    LoggedFacts {
         fresh, is_guessed, cluster, role, term, vote, leader, has_lost_majority, has_lost_leader, old_leader,
         cause, connection, rivals_in, has_reset_timer, log, last, on_disk, commit, commit_before, snapshot, config,
         cut, has_guessed_author, miss, new_history,
@@ -183,7 +183,7 @@ records! {
     }
     Request { client, id, key, operation }
     Response { client, id, ok, value }
-    Line { file, number }
+    FileLine { file, number }
     Dropped { events, fields, file, line, field, uncertain_from, anonymous_from, nodes }
     Unread { count, lines }
     Event { line, time_us, node, what, facts }
@@ -241,7 +241,7 @@ choices! {
     Status { 0 Leads, 1 Follows, 2 Down, 3 Silent, 4 Unknown }
     NewHistory { 0 Alone, 1 Restored, 2 Forced }
     Vote { 0 NotYet, 1 For(node) }
-    Kind {
+    MessageKind {
         0 Vote, 1 VoteResponse, 2 PreVote, 3 PreVoteResponse, 4 Append, 5 AppendResponse, 6 Snapshot, 7 TimeoutNow,
         8 Other(name),
     }

@@ -10,7 +10,7 @@ use recraft_sim::codec_of_record;
 use recraft_sim::order::Order;
 
 use crate::table::{Points, one_line, points_max};
-use crate::{Course, Marks};
+use crate::{ClassMarks, Course};
 
 /// A remark names so many works that do not count.
 const SHOWN_MAX: usize = 10;
@@ -49,7 +49,7 @@ pub fn obvious_works(works: &[HandedIn]) -> &[HandedIn] {
 
 /// The works that count, in the order of the course.
 #[must_use]
-pub fn counted(course: &Course, marks: &Marks) -> Vec<HandedIn> {
+pub fn counted(course: &Course, marks: &ClassMarks) -> Vec<HandedIn> {
     let students =
         |place: usize| marks.students.iter().filter(|student| student.marks[place].has_work()).count();
     course
@@ -61,7 +61,7 @@ pub fn counted(course: &Course, marks: &Marks) -> Vec<HandedIn> {
 
 /// The other works in the hand-ins. Those of the most students come first, and chapters keep their order.
 #[must_use]
-pub fn not_counted(marks: &Marks) -> Vec<HandedIn> {
+pub fn not_counted(marks: &ClassMarks) -> Vec<HandedIn> {
     let mut students = Table::<String, usize>::new();
     for name in marks.students.iter().flat_map(|student| student.other_works.iter()) {
         *students.or_default(name.clone()) += 1;
@@ -84,7 +84,7 @@ pub fn listed(works: &[HandedIn]) -> String {
 
 /// Says what counts, and what it is worth.
 #[must_use]
-pub fn remark(course: &Course, marks: &Marks, worth: Points) -> String {
+pub fn remark(course: &Course, marks: &ClassMarks, worth: Points) -> String {
     let mut works = Vec::new();
     for (place, one) in course.iter().enumerate() {
         let points = points_max(one, one.questions(marks.edition(place)), worth);
@@ -104,7 +104,7 @@ pub fn remark(course: &Course, marks: &Marks, worth: Points) -> String {
 
 /// What can lower or change the marks of a whole class, although the teacher may not want it.
 #[must_use]
-pub fn warnings(course: &Course, marks: &Marks) -> Vec<String> {
+pub fn warnings(course: &Course, marks: &ClassMarks) -> Vec<String> {
     let mut warnings = Vec::new();
     let all = marks.students.iter().filter(|student| student.has_work()).count();
     for (one, work) in course.iter().zip(counted(course, marks)) {
@@ -124,7 +124,7 @@ pub fn warnings(course: &Course, marks: &Marks) -> Vec<String> {
 /// A student without answers, and a column without a maximum, get the number of questions that most students had. One more
 /// hand-in can change that majority, so the teacher is told wherever it decides something.
 #[must_use]
-pub fn maximums_by_majority(course: &Course, marks: &Marks) -> Vec<String> {
+pub fn maximums_by_majority(course: &Course, marks: &ClassMarks) -> Vec<String> {
     let mut warnings = Vec::new();
     for (place, one) in course.iter().enumerate() {
         let with_work = marks.students.iter().filter(|student| student.has_work());

@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use recraft_i18n::t;
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 use recraft_protocol::edition::Edition;
 use recraft_scenario::chapters::present_name;
 use recraft_scenario::lesson::script;
@@ -231,11 +231,11 @@ impl AnswerKey {
         let mut asked = Vec::<LessonQuestion>::new();
         for beat in script(report).beats {
             match beat.says {
-                Says::Question { text, choices, .. } => {
+                BeatText::Question { text, choices, .. } => {
                     right.push(None);
                     asked.push(LessonQuestion { text, choices });
                 }
-                Says::Answer { text, .. } => {
+                BeatText::Answer { text, .. } => {
                     let choice = asked
                         .last()
                         .and_then(|asked| asked.choices.iter().position(|choice| *choice == text));
@@ -243,7 +243,7 @@ impl AnswerKey {
                         *last = choice.and_then(|choice| u32::try_from(choice).ok());
                     }
                 }
-                Says::Caption { .. } => {}
+                BeatText::Caption { .. } => {}
             }
         }
         Self { asked, right }

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use recraft_explain::words::legend::{self, Mark};
+use recraft_explain::words::legend::{self, LegendSymbol};
 use recraft_explain::words::lists::without_repeats;
 use recraft_history::Moment;
 use recraft_i18n::punctuation::{signs, two_sentences, with_full_stop};
@@ -210,7 +210,10 @@ fn legend(items: &[Item]) -> String {
     let has_other_clusters = items.iter().any(|item| has_several_clusters(&item.question));
     let mut out = String::from("<dl class=\"legend\">");
     // The others explain themselves, or are about what you can do on a screen.
-    let is_needed = |mark| signs.contains(&mark) && !matches!(mark, Mark::Badge | Mark::Keys | Mark::Hull);
+    let is_needed = |mark| {
+        signs.contains(&mark)
+            && !matches!(mark, LegendSymbol::Badge | LegendSymbol::Keys | LegendSymbol::Hull)
+    };
     for item in legend::legend().into_iter().filter(|item| is_needed(item.mark)) {
         let picture = legend_mark(item.mark, hue_of_first(0), THEME, 48.0);
         let title = escape(&with_full_stop(item.title));
@@ -223,7 +226,7 @@ fn legend(items: &[Item]) -> String {
 /// On paper, nobody can click or select. And an exam about one cluster says nothing of merges.
 fn meaning_on_paper(item: legend::Item, has_other_clusters: bool) -> String {
     match item.mark {
-        Mark::Fold => {
+        LegendSymbol::Fold => {
             let fold = t!("“1–40” stands for these entries. A grey block is a snapshot.");
             if has_other_clusters {
                 two_sentences(fold, t!("A cluster’s name before index 1 is the data from a merge."))

@@ -14,7 +14,7 @@ use recraft_i18n::{t, tn};
 use crate::class::BOM;
 use crate::scale::Scale;
 use crate::table::{Points, one_line, points, points_possible, points_possible_in_class};
-use crate::{ClassList, Course, Marks, Student};
+use crate::{ClassList, ClassMarks, Course, Student};
 
 /// The head of the column for the grade in a worksheet of Moodle, in several languages.
 const GRADES: [&str; 7] = ["Grade", "Calificación", "Bewertung", "Note", "Nota", "Valutazione", "Cijfer"];
@@ -65,7 +65,7 @@ struct Column<'a> {
 
 /// Students without a run or an answer keep their cell as it is.
 #[must_use]
-pub fn gradebook(course: &Course, marks: &Marks, class: &ClassList, filling: Filling<'_>) -> Gradebook {
+pub fn gradebook(course: &Course, marks: &ClassMarks, class: &ClassList, filling: Filling<'_>) -> Gradebook {
     let title = if let [only] = &course[..] { &*only.title } else { "ReCraft Lab" };
     let place = known_column(class, title, filling.column);
     let head = place.map_or(filling.column.unwrap_or(title), |place| &class.head[place]).to_owned();
@@ -131,7 +131,7 @@ pub fn gradebook(course: &Course, marks: &Marks, class: &ClassList, filling: Fil
 }
 
 /// Names the students who have handed in work, but have no row for their mark. The gradebook itself cannot show them.
-fn unlisted(marks: &Marks) -> Option<String> {
+fn unlisted(marks: &ClassMarks) -> Option<String> {
     let is_unlisted = |student: &&Student| student.has_work() && student.row.is_none() && !student.is_unclear;
     let students: Vec<&Student> = marks.students.iter().filter(is_unlisted).collect();
     if students.is_empty() {

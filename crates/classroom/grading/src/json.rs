@@ -3,11 +3,11 @@
 use serde_json::{Value, json};
 
 use crate::table::{self, Points, remarks};
-use crate::{Course, Marks, Student};
+use crate::{ClassMarks, Course, Student};
 
 /// One result for one student, and a list for several.
 #[must_use]
-pub fn json(course: &Course, marks: &Marks, points: Points) -> String {
+pub fn json(course: &Course, marks: &ClassMarks, points: Points) -> String {
     if marks.students.iter().filter(|student| student.has_work()).count() < 2 {
         return json_of_one(course, marks, points);
     }
@@ -18,7 +18,7 @@ pub fn json(course: &Course, marks: &Marks, points: Points) -> String {
 /// What autograders such as Gradescope read from `results.json`: always one object. A submission is one student, also with
 /// files beside the code.
 #[must_use]
-pub fn json_of_one(course: &Course, marks: &Marks, points: Points) -> String {
+pub fn json_of_one(course: &Course, marks: &ClassMarks, points: Points) -> String {
     let (with_work, others): (Vec<&Student>, Vec<&Student>) =
         marks.students.iter().partition(|student| student.has_work());
     let others =

@@ -2,7 +2,7 @@
 //!
 //! 1. `recraft_unpacker` takes the texts out of mails, documents, tables and zips, and [`Finder`] finds the codes in them.
 //! 2. [`Course`] has the tasks and lessons of the teacher, and [`ClassList`] the students. [`counting`] says what counts.
-//! 3. [`grade`] decides who is who, plays each run again, and collects the [`Marks`].
+//! 3. [`grade`] decides who is who, plays each run again, and collects the [`ClassMarks`].
 //! 4. [`table`] writes them as text and as CSV, and [`gradebook`] for learning platforms. [`tally`] counts the answers.
 //!
 //! [`exam`] makes an exam to print.
@@ -36,7 +36,7 @@ pub use json::{json, json_of_one};
 pub use judged::EVENTS_MAX;
 pub use owner::Unclear;
 pub use reading::Reading;
-pub use students::{EqualRuns, Mark, Marks, Student};
+pub use students::{ClassMarks, EqualRuns, Student, StudentMark};
 
 /// How the host follows and stops the work.
 #[derive(Clone, Copy, Debug)]
@@ -53,13 +53,13 @@ pub struct Host {
 #[derive(Clone, Copy, Debug)]
 pub struct Class<'a> {
     pub list: &'a ClassList,
-    /// For each [unclear case](Marks::unclear): the place of the teacher's choice.
+    /// For each [unclear case](ClassMarks::unclear): the place of the teacher's choice.
     pub chosen: &'a [Option<u32>],
 }
 
 /// Gives the marks. Students are in the order of the class list, and then in that of their names. Unclear hand-ins come first.
 #[must_use]
-pub fn grade(course: &Course, mut found: Vec<Found>, class: Option<Class<'_>>, host: Host) -> Marks {
+pub fn grade(course: &Course, mut found: Vec<Found>, class: Option<Class<'_>>, host: Host) -> ClassMarks {
     for hand_in in found.iter_mut().filter_map(|found| found.what.as_mut().ok()) {
         hand_in.id = recraft_i18n::full_width::narrowed(&hand_in.id);
     }

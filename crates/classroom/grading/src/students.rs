@@ -22,7 +22,7 @@ const FRIENDS_MAX: usize = 3;
 
 /// The marks of a class.
 #[derive(Clone, Debug, Default)]
-pub struct Marks {
+pub struct ClassMarks {
     pub students: Vec<Student>,
     pub equal: Vec<EqualRuns>,
     /// The hand-ins whose owner the teacher must choose, or has chosen.
@@ -45,7 +45,7 @@ pub struct Student {
     pub id: String,
     pub files: Vec<String>,
     /// What the student reached in each assignment.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<StudentMark>,
     /// What the teacher should know about the student's files.
     pub remarks: Vec<String>,
     /// The names of the lessons, tasks and quizzes that the student has handed in, but that do not count.
@@ -57,7 +57,7 @@ pub struct Student {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Mark {
+pub struct StudentMark {
     pub verdict: Option<Verdict>,
     /// The number of runs that the student handed in. The best one counts.
     pub runs: usize,
@@ -67,7 +67,7 @@ pub struct Mark {
     pub(crate) has_other_answers: bool,
     /// The number of right answers, if the student answered any question.
     pub right: Option<usize>,
-    /// The number of questions in the student's edition. Without a choice, it is that of the [class](Marks::edition).
+    /// The number of questions in the student's edition. Without a choice, it is that of the [class](ClassMarks::edition).
     pub questions: usize,
     /// The edition in which the student chose the answers to a lesson.
     pub(crate) edition: Option<Edition>,
@@ -85,11 +85,11 @@ impl Student {
     /// Whether any run or answer was found.
     #[must_use]
     pub fn has_work(&self) -> bool {
-        self.marks.iter().any(Mark::has_work)
+        self.marks.iter().any(StudentMark::has_work)
     }
 }
 
-impl Mark {
+impl StudentMark {
     pub(crate) const fn has_work(&self) -> bool {
         self.runs > 0 || self.right.is_some()
     }
@@ -143,7 +143,7 @@ enum Identity {
 struct Register<'a> {
     course: &'a Course,
     class: Option<Class<'a>>,
-    marks: Marks,
+    marks: ClassMarks,
     jobs: Vec<Job>,
     known: Table<Identity, usize>,
     /// The lines of the class list to which an unclear hand-in can belong, with its file.
@@ -155,12 +155,12 @@ pub(crate) fn assign_hand_ins(
     course: &Course,
     found: Vec<Found>,
     class: Option<Class<'_>>,
-) -> (Marks, Vec<Job>) {
+) -> (ClassMarks, Vec<Job>) {
     let owners = Owners::new(&found, class.map(|class| class.list));
     let mut register = Register {
         course,
         class,
-        marks: Marks::default(),
+        marks: ClassMarks::default(),
         jobs: Vec::new(),
         known: Table::new(),
         possible_owners: Vec::new(),
@@ -204,7 +204,7 @@ impl Register<'_> {
             students.push(Student {
                 name,
                 row,
-                marks: vec![Mark::default(); self.course.len()],
+                marks: vec![StudentMark::default(); self.course.len()],
                 ..Student::default()
             });
             students.len() - 1
@@ -298,7 +298,7 @@ impl Register<'_> {
 }
 
 /// Adds the verdicts to the marks, and finds equal runs.
-pub(crate) fn add_verdicts(course: &Course, marks: &mut Marks, jobs: &[Job], verdicts: Vec<Judged>) {
+pub(crate) fn add_verdicts(course: &Course, marks: &mut ClassMarks, jobs: &[Job], verdicts: Vec<Judged>) {
     let students = &mut marks.students;
     for (job, judged) in jobs.iter().zip(verdicts) {
         let mark = &mut students[job.student].marks[job.assignment];
@@ -385,7 +385,7 @@ fn equal_games(assignment: usize, students: &[Student]) -> Vec<EqualRuns> {
     copied.map(|(_, names)| EqualRuns { assignment, names: names.clone() }).collect()
 }
 
-impl Marks {
+impl ClassMarks {
     /// The edition in which most students answered this assignment. Of several, it is the latest one.
     pub(crate) fn edition(&self, assignment: usize) -> Option<Edition> {
         let mut students: Table<Edition, usize> = Table::new();
@@ -414,12 +414,12 @@ impl Marks {
         let students = || self.students.iter().filter(|student| !student.is_unclear);
         let many = tn!(students().count(), "{count} student", "{count} students");
         let solved = |(place, one): (usize, &Assignment)| {
-            let count = |is_it: &dyn Fn(&Mark) -> bool| {
+            let count = |is_it: &dyn Fn(&StudentMark) -> bool| {
                 students().filter(|student| is_it(&student.marks[place])).count()
             };
             let title = &one.title;
             if one.judge.is_some() {
-                t!("“{title}” solved by {count}", title, count = count(&Mark::is_solved))
+                t!("“{title}” solved by {count}", title, count = count(&StudentMark::is_solved))
             } else {
                 t!("“{title}” answered by {count}", title, count = count(&|mark| mark.right.is_some()))
             }

@@ -4,7 +4,7 @@ use recraft_i18n::punctuation::{signs, with_colon};
 use recraft_i18n::t;
 use recraft_i18n::wide::{columns, padding};
 
-use crate::{Assignment, Course, EqualRuns, Mark, Marks, Student};
+use crate::{Assignment, ClassMarks, Course, EqualRuns, Student, StudentMark};
 
 /// The longest cells of the text table, in characters: the first columns, and the last one.
 const WIDTH_MAX: usize = 40;
@@ -32,7 +32,7 @@ pub(crate) fn one_line(text: &str, most: usize) -> String {
 }
 
 /// What went wrong, and what the teacher should look at.
-pub(crate) fn remarks(assignment: &Assignment, mark: &Mark) -> Vec<String> {
+pub(crate) fn remarks(assignment: &Assignment, mark: &StudentMark) -> Vec<String> {
     let mut remarks = Vec::new();
     match &mark.verdict {
         Some(verdict) if !verdict.is_solved() => remarks.push(verdict.to_string()),
@@ -59,7 +59,7 @@ pub(crate) fn remarks(assignment: &Assignment, mark: &Mark) -> Vec<String> {
 
 /// One sentence for each group of students who handed in the same run.
 #[must_use]
-pub fn equal_runs(course: &Course, marks: &Marks) -> Vec<String> {
+pub fn equal_runs(course: &Course, marks: &ClassMarks) -> Vec<String> {
     let sentence = |EqualRuns { assignment, names }: &EqualRuns| {
         let more = names.len().saturating_sub(NAMES_MAX);
         let shown: Vec<String> = names.iter().take(NAMES_MAX).map(|name| one_line(name, WIDTH_MAX)).collect();
@@ -74,7 +74,7 @@ pub fn equal_runs(course: &Course, marks: &Marks) -> Vec<String> {
     marks.equal.iter().map(sentence).collect()
 }
 
-fn solved(assignment: &Assignment, mark: &Mark) -> &'static str {
+fn solved(assignment: &Assignment, mark: &StudentMark) -> &'static str {
     match &assignment.judge {
         None => "",
         Some(_) if mark.is_solved() => t!(in "solved": "yes"),
@@ -82,11 +82,11 @@ fn solved(assignment: &Assignment, mark: &Mark) -> &'static str {
     }
 }
 
-fn actions(mark: &Mark) -> String {
+fn actions(mark: &StudentMark) -> String {
     mark.verdict.as_ref().map_or_else(String::new, |verdict| verdict.actions.to_string())
 }
 
-fn answers(mark: &Mark) -> String {
+fn answers(mark: &StudentMark) -> String {
     match mark.questions {
         0 => String::new(),
         all => t!("{right} of {all}", right = mark.right.unwrap_or(0), all),
@@ -101,7 +101,7 @@ fn shown(student: &Student) -> String {
 /// The cells of a table with one line for each student and assignment. The first line is its head. Columns that would be
 /// empty are left out.
 #[must_use]
-pub fn cells(course: &Course, marks: &Marks) -> Vec<Vec<String>> {
+pub fn cells(course: &Course, marks: &ClassMarks) -> Vec<Vec<String>> {
     let mut rows = vec![
         [
             t!("Name"),
@@ -156,7 +156,7 @@ pub fn cells(course: &Course, marks: &Marks) -> Vec<Vec<String>> {
 
 /// The table for the terminal.
 #[must_use]
-pub fn text(course: &Course, marks: &Marks) -> String {
+pub fn text(course: &Course, marks: &ClassMarks) -> String {
     let rows = cells(course, marks);
     let width = |column: usize| rows.iter().map(|row| columns(&row[column])).max().unwrap_or(0);
     let widths: Vec<usize> = (0..rows[0].len()).map(width).collect();
@@ -185,13 +185,13 @@ pub fn points_possible(course: &Course, student: &Student, points: Points) -> u3
 }
 
 /// The same in the edition in which most students worked.
-pub(crate) fn points_possible_in_class(course: &Course, marks: &Marks, points: Points) -> u32 {
+pub(crate) fn points_possible_in_class(course: &Course, marks: &ClassMarks, points: Points) -> u32 {
     let of_one =
         |(place, one): (usize, &Assignment)| points_max(one, one.questions(marks.edition(place)), points);
     course.iter().enumerate().map(of_one).sum()
 }
 
-fn points_of(mark: &Mark, points: Points) -> u32 {
+fn points_of(mark: &StudentMark, points: Points) -> u32 {
     u32::from(mark.is_solved()) * points.task + mark.right.unwrap_or(0) as u32 * points.answer
 }
 
@@ -202,7 +202,7 @@ pub(crate) fn points_max(assignment: &Assignment, questions: usize, points: Poin
 /// A table with one row for each student, for spreadsheets. Excel expects a semicolon as the separator where the comma is
 /// decimal.
 #[must_use]
-pub fn csv(course: &Course, marks: &Marks, points: Points, separator: char) -> String {
+pub fn csv(course: &Course, marks: &ClassMarks, points: Points, separator: char) -> String {
     let has_ids = marks.students.iter().any(|student| !student.id.is_empty());
     let mut head = vec![t!("Name").to_owned()];
     if has_ids {

@@ -8,7 +8,7 @@ use recraft_sim::order::Order as _;
 
 use crate::course::{AnswerKey, Chosen};
 use crate::table::one_line;
-use crate::{Assignment, Course, Marks};
+use crate::{Assignment, ClassMarks, Course};
 
 /// The answers of a class to one question.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,7 +82,7 @@ fn questions(assignment: &Assignment, key: &AnswerKey) -> Vec<(String, Vec<Share
 
 /// The questions with choices, in their order. A student who has handed in several times counts with the best answers.
 #[must_use]
-pub fn tallies(course: &Course, marks: &Marks) -> Vec<Tally> {
+pub fn tallies(course: &Course, marks: &ClassMarks) -> Vec<Tally> {
     let mut all = Vec::new();
     for (place, assignment) in course.iter().enumerate() {
         let taken = || {
@@ -152,7 +152,7 @@ pub fn hardest(tallies: &[Tally]) -> Vec<&Tally> {
 
 /// The tallies for the terminal.
 #[must_use]
-pub fn text(course: &Course, marks: &Marks) -> String {
+pub fn text(course: &Course, marks: &ClassMarks) -> String {
     let mut text = String::new();
     let mut title = String::new();
     for Tally { of, question, answers } in tallies(course, marks) {

@@ -24,11 +24,11 @@ pub struct Document {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Node {
     Text(String),
-    Element { kind: Kind, children: Vec<Node> },
+    Element { kind: ElementKind, children: Vec<Node> },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ElementKind {
     Heading,
     Paragraph,
     Quote,
@@ -64,7 +64,7 @@ pub enum Unsupported {
 
 codec_of_record!(Document { nodes, unsupported });
 codec_of_choice!(Node { 0 => Text(text), 1 => Element { kind, children } });
-codec_of_choice!(Kind {
+codec_of_choice!(ElementKind {
     0 => Heading,
     1 => Paragraph,
     2 => Quote,

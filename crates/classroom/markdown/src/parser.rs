@@ -5,7 +5,7 @@ use std::ops::{Range, RangeInclusive};
 use pulldown_cmark::{BrokenLink, CowStr, Event, LinkType, Options, Parser, Tag};
 use recraft_i18n::wide::is_wide;
 
-use crate::{Document, Kind, Node, Unsupported};
+use crate::{Document, ElementKind, Node, Unsupported};
 
 /// The deepest nesting of elements. It limits the recursion here and on the page.
 const DEPTH_MAX: usize = 24;
@@ -87,23 +87,23 @@ fn is_allowed(url: &str) -> bool {
         .any(|scheme| url.get(..scheme.len()).is_some_and(|start| start.eq_ignore_ascii_case(scheme)))
 }
 
-fn kind_of(tag: Tag<'_>) -> Result<Kind, Unsupported> {
+fn kind_of(tag: Tag<'_>) -> Result<ElementKind, Unsupported> {
     match tag {
-        Tag::Heading { .. } => Ok(Kind::Heading),
-        Tag::Paragraph => Ok(Kind::Paragraph),
-        Tag::BlockQuote(_) => Ok(Kind::Quote),
-        Tag::CodeBlock(_) => Ok(Kind::Preformatted),
-        Tag::List(None) => Ok(Kind::BulletList),
-        Tag::List(Some(start)) => Ok(Kind::NumberedList { start }),
-        Tag::Item => Ok(Kind::ListItem),
-        Tag::Strong => Ok(Kind::Strong),
-        Tag::Emphasis => Ok(Kind::Emphasis),
-        Tag::Strikethrough => Ok(Kind::Strikethrough),
+        Tag::Heading { .. } => Ok(ElementKind::Heading),
+        Tag::Paragraph => Ok(ElementKind::Paragraph),
+        Tag::BlockQuote(_) => Ok(ElementKind::Quote),
+        Tag::CodeBlock(_) => Ok(ElementKind::Preformatted),
+        Tag::List(None) => Ok(ElementKind::BulletList),
+        Tag::List(Some(start)) => Ok(ElementKind::NumberedList { start }),
+        Tag::Item => Ok(ElementKind::ListItem),
+        Tag::Strong => Ok(ElementKind::Strong),
+        Tag::Emphasis => Ok(ElementKind::Emphasis),
+        Tag::Strikethrough => Ok(ElementKind::Strikethrough),
         Tag::Link { link_type: LinkType::Email, dest_url, .. } => {
-            Ok(Kind::Link { url: format!("mailto:{dest_url}") })
+            Ok(ElementKind::Link { url: format!("mailto:{dest_url}") })
         }
         Tag::Link { dest_url, .. } if is_allowed(&dest_url) => {
-            Ok(Kind::Link { url: dest_url.replace(PADDING, "") })
+            Ok(ElementKind::Link { url: dest_url.replace(PADDING, "") })
         }
         Tag::Link { .. } => Err(Unsupported::Link),
         Tag::Image { .. } => Err(Unsupported::Picture),
@@ -133,10 +133,10 @@ impl<'a, Events: Iterator<Item = (Event<'a>, Range<usize>)>> Builder<'a, Events>
                 Event::End(_) => break,
                 Event::Start(tag) => self.element(tag, range, depth),
                 Event::Text(words) => text(&words),
-                Event::Code(code) => Node::Element { kind: Kind::Code, children: vec![text(&code)] },
+                Event::Code(code) => Node::Element { kind: ElementKind::Code, children: vec![text(&code)] },
                 Event::SoftBreak if self.is_in_chinese(&range) => continue,
                 Event::SoftBreak => text(" "),
-                Event::HardBreak => Node::Element { kind: Kind::LineBreak, children: Vec::new() },
+                Event::HardBreak => Node::Element { kind: ElementKind::LineBreak, children: Vec::new() },
                 Event::InlineMath(_) | Event::DisplayMath(_) => self.report(Unsupported::Formula, range),
                 Event::Html(_) | Event::InlineHtml(_) => self.report(Unsupported::Html, range),
                 Event::FootnoteReference(_) => self.report(Unsupported::Footnote, range),
@@ -161,7 +161,7 @@ impl<'a, Events: Iterator<Item = (Event<'a>, Range<usize>)>> Builder<'a, Events>
         self.skip_element();
         let typed = self.report(unsupported, range);
         if matches!(unsupported, Unsupported::Table | Unsupported::Html | Unsupported::Footnote) {
-            Node::Element { kind: Kind::Preformatted, children: vec![typed] }
+            Node::Element { kind: ElementKind::Preformatted, children: vec![typed] }
         } else {
             typed
         }

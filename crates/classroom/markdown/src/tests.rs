@@ -5,8 +5,12 @@ use super::*;
 fn outline(nodes: &[Node]) -> String {
     let of_node = |node: &Node| match node {
         Node::Text(text) => text.clone(),
-        Node::Element { kind: Kind::Paragraph | Kind::Preformatted, children } => outline(children),
-        Node::Element { kind: Kind::Link { url }, children } => format!("{url}({})", outline(children)),
+        Node::Element { kind: ElementKind::Paragraph | ElementKind::Preformatted, children } => {
+            outline(children)
+        }
+        Node::Element { kind: ElementKind::Link { url }, children } => {
+            format!("{url}({})", outline(children))
+        }
         Node::Element { kind, children } => format!("{kind:?}({})", outline(children)),
     };
     nodes.iter().map(of_node).collect()

@@ -2,7 +2,7 @@
 
 use recraft_history::Moment;
 use recraft_i18n::xml::escape;
-use recraft_lesson::Marks;
+use recraft_lesson::VisibleSymbols;
 use recraft_protocol::edition::Edition;
 use recraft_scenario::library::{Entry, course, library, line_runs};
 use recraft_scenario::model::Scenario;
@@ -40,7 +40,7 @@ impl Passed<'_> {
     pub fn scene(&self, at: Moment, style: Style) -> Scene {
         match self.place {
             Some(place) if self.is_flashback => scene_of_beat(&self.report, place, style),
-            Some(place) if self.options.at_us.is_none() && self.report.marks != Marks::All => {
+            Some(place) if self.options.at_us.is_none() && self.report.marks != VisibleSymbols::All => {
                 scene_of_beat(&self.report, place, style)
             }
             _ => scene(&self.report, at, style),

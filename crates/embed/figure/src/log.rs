@@ -6,7 +6,7 @@ use recraft_scene::animate::Animation;
 use recraft_scene::palette::Theme;
 use recraft_scene::scene::Scene;
 use recraft_scene::spacetime::diagram::{AXIS, NAMES};
-use recraft_scene::spacetime::{self, Look};
+use recraft_scene::spacetime::{self, DiagramSettings};
 use recraft_trace::Trace;
 use recraft_trace::rules::Broken;
 use recraft_trace_scene::{Logged, logged};
@@ -34,7 +34,7 @@ pub fn log_diagram(
 ) -> String {
     let event = broken.map_or_else(|| events.end.saturating_sub(1), Broken::at);
     let log = Logged { trace, event, share: 0.0, selected: None, broken };
-    let look = Look {
+    let look = DiagramSettings {
         width: NAMES + EVENT_PX * events.len() as f32,
         height: AXIS + NODE_PX * trace.nodes().len() as f32,
         theme: Theme::default(),

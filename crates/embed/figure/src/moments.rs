@@ -2,7 +2,7 @@
 
 use recraft_explain::words::{Importance, sentence};
 use recraft_history::Moment;
-use recraft_lesson::{Cue, Lesson, Says, Shown, with_node_names};
+use recraft_lesson::{BeatText, Cue, Lesson, Shown, with_node_names};
 use recraft_scenario::Report;
 use recraft_scenario::player::Telling;
 use recraft_scene::staging::Staging;
@@ -43,7 +43,7 @@ pub(crate) fn captions(report: &Report, from_us: u64, to_us: u64) -> Vec<Caption
     let mut said = Vec::new();
     for (place, (beat, cue)) in script.beats.iter().zip(script.cues()).enumerate() {
         // The caption of a flashback is about another state than that of the run.
-        if let Says::Caption { text, .. } = &beat.says
+        if let BeatText::Caption { text, .. } = &beat.says
             && beat.flashback().is_none()
             && (from_us..=to_us).contains(&beat.at.at_us)
         {

@@ -1,6 +1,6 @@
 //! The first captions of a story, as a film for the lab's own page. `assets/story-film.js` plays it while the program loads.
 
-use recraft_lesson::{Beat, Says, Spot};
+use recraft_lesson::{Beat, BeatText, Spot};
 use recraft_scenario::lesson::pages_before;
 use recraft_scenario::library::Entry;
 
@@ -54,7 +54,7 @@ fn last_place(beats: &[Beat]) -> Option<usize> {
 
 /// Whether the page can show a beat without the program: a caption without links, and at most one target on the stage.
 fn is_simple(beat: &Beat) -> bool {
-    let Says::Caption { see, .. } = &beat.says else { return false };
+    let BeatText::Caption { see, .. } = &beat.says else { return false };
     let has_links = see.len() > usize::from(beat.side_road().is_some());
     if has_links || beat.is_challenge() {
         return false;

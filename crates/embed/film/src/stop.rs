@@ -5,12 +5,12 @@ use recraft_explain::outline::{OnStage, Outline};
 use recraft_explain::words::lists::duration;
 use recraft_i18n::punctuation::with_whole_logs;
 use recraft_i18n::t;
-use recraft_lesson::{Beat, Piece, Press, Says, Shown, Spot};
+use recraft_lesson::{Beat, BeatText, Piece, Press, Shown, Spot};
 use recraft_scenario::lesson::{is_long_caption, step_count, word_for_next};
 use recraft_scenario::moves::{Choice, instruction, label};
 use recraft_scene::board::in_words;
 use recraft_scene::icons;
-use recraft_scene::name_look::{self, Look};
+use recraft_scene::name_look::{self, NameLook};
 use recraft_scene::palette::{Ink, Theme, Tone, rgb};
 use recraft_scene::scene::Scene;
 use recraft_sim::world::World;
@@ -156,7 +156,7 @@ fn meanwhile(left_out_us: u64) -> String {
 pub(crate) fn title(story: &Story, place: usize) -> Option<&str> {
     let title = &story.lesson.title;
     match &story.beat(place)?.says {
-        Says::Caption { text, .. } if place == 0 && !title.is_empty() && title != text => Some(title),
+        BeatText::Caption { text, .. } if place == 0 && !title.is_empty() && title != text => Some(title),
         _ => None,
     }
 }
@@ -165,7 +165,7 @@ pub(crate) fn title(story: &Story, place: usize) -> Option<&str> {
 fn words_of(text: &str, story: &Story, place: usize, world: &World) -> Vec<Words> {
     let beat = story.beat(place);
     let phrases = match beat.map(|beat| &beat.says) {
-        Some(Says::Caption { phrases, .. }) => &phrases[..],
+        Some(BeatText::Caption { phrases, .. }) => &phrases[..],
         _ => &[],
     };
     let reader = story.reader_at(place).map(|you| you.node);
@@ -180,8 +180,8 @@ fn words_of(text: &str, story: &Story, place: usize, world: &World) -> Vec<Words
         };
         // At the end, the run has gone on. So the colours of the last caption could be wrong.
         match (piece.names, beat) {
-            (Some(Shown::Node(node)), Some(_)) if reader == Some(node) => plain.with_look(Look::You),
-            (Some(shown), Some(_)) => plain.with_look(Look::of(piece.text, shown, world)),
+            (Some(Shown::Node(node)), Some(_)) if reader == Some(node) => plain.with_look(NameLook::You),
+            (Some(shown), Some(_)) => plain.with_look(NameLook::of(piece.text, shown, world)),
             _ => plain,
         }
     };
@@ -189,9 +189,9 @@ fn words_of(text: &str, story: &Story, place: usize, world: &World) -> Vec<Words
 }
 
 impl Words {
-    fn with_look(mut self, look: Look) -> Self {
+    fn with_look(mut self, look: NameLook) -> Self {
         self.named = Some(look.class());
-        if let Look::Hue(hue) = look {
+        if let NameLook::Hue(hue) = look {
             self.tint = Some(colour(Ink::cluster(hue, 0, Tone::Tint)));
             self.hue = Some(colour(Ink::cluster(hue, 0, Tone::Word)));
         }

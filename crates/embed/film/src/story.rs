@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use recraft_i18n::punctuation::paragraph;
 use recraft_i18n::t;
-use recraft_lesson::{Beat, Layout, Lesson, Press, Says, with_node_names};
+use recraft_lesson::{Beat, BeatText, Layout, Lesson, Press, with_node_names};
 use recraft_scenario::lesson::script;
 use recraft_scenario::library::Entry;
 use recraft_scenario::model::Scenario;
@@ -141,7 +141,7 @@ impl Story {
             return if self.has_task { Some(Need::Here) } else { None };
         };
         let is_node = self.lesson.script.you_at(place).is_some();
-        let is_caption = matches!(beat.says, Says::Caption { .. });
+        let is_caption = matches!(beat.says, BeatText::Caption { .. });
         if is_node || !is_caption || beat.is_challenge() {
             Some(Need::Here)
         } else if beat.side_road().is_some() {
@@ -154,10 +154,12 @@ impl Story {
     /// The text at a place, as the author has written it. At the end, the last one stays.
     pub(crate) fn caption(&self, place: usize) -> &str {
         match self.beat(place).or(self.lesson.script.beats.last()).map(|beat| &beat.says) {
-            Some(Says::Answer { because: Some(text), .. }) => text,
-            Some(Says::Caption { text, .. } | Says::Question { text, .. } | Says::Answer { text, .. }) => {
-                text
-            }
+            Some(BeatText::Answer { because: Some(text), .. }) => text,
+            Some(
+                BeatText::Caption { text, .. }
+                | BeatText::Question { text, .. }
+                | BeatText::Answer { text, .. },
+            ) => text,
             None => "",
         }
     }

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use recraft_figure::{Style, data_address, picture};
 use recraft_history::Moment;
 use recraft_i18n::xml::escape;
-use recraft_lesson::{Beat, Lesson, Part, Says};
+use recraft_lesson::{Beat, BeatText, Lesson, Part};
 use recraft_scenario::library::{Entry, course, library};
 use recraft_scenario::play;
 
@@ -52,7 +52,7 @@ fn entry(entry: &Entry) -> String {
 
 /// The moment of the caption in the middle. At the beginning, all scenarios look the same.
 fn shown(lesson: &Lesson) -> Moment {
-    let is_caption = |beat: &&Beat| matches!(beat.says, Says::Caption { .. });
+    let is_caption = |beat: &&Beat| matches!(beat.says, BeatText::Caption { .. });
     let captions: Vec<&Beat> = lesson.script.beats.iter().filter(is_caption).collect();
     captions.get(captions.len() / 2).map_or(lesson.script.end, |beat| beat.at)
 }

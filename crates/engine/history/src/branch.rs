@@ -12,7 +12,7 @@ use recraft_sim::tracks::Tracks;
 use super::checkpoints::Checkpoints;
 use super::cursor::Cursor;
 use super::edit::{EditLinks, Pin, SavedPins, commands_of};
-use super::marks::Marks;
+use super::marks::TimelineMarks;
 use super::{HAPPENINGS_SHOWN, Moment, WINDOW};
 
 /// The longest name of a branch, in characters.
@@ -51,7 +51,7 @@ pub struct Branch {
     pub(super) happenings: (u64, u64),
     /// The number of the last event of the branch so far.
     pub(super) noted_seq: u64,
-    pub(super) marks: Marks,
+    pub(super) marks: TimelineMarks,
     pub(super) tracks: Tracks,
     pub(super) checkpoints: Checkpoints,
 }
@@ -71,7 +71,7 @@ impl Branch {
             head: Moment::default(),
             happenings: (0, 0),
             noted_seq: 0,
-            marks: Marks::default(),
+            marks: TimelineMarks::default(),
             tracks: Tracks::new(&cursor.world),
             checkpoints: Checkpoints::new(cursor, spacing),
         }
@@ -126,7 +126,7 @@ impl Branch {
 
     /// The important moments up to the head.
     #[must_use]
-    pub const fn marks(&self) -> &Marks {
+    pub const fn marks(&self) -> &TimelineMarks {
         &self.marks
     }
 

@@ -51,7 +51,7 @@
 //! A checkpoint does not keep events, unless there are only a few. A seek replays at least the last
 //! [`WINDOW`] events before the moment, or all if there are fewer. It also replays the last
 //! [`HAPPENINGS_SHOWN`] steps. So [`World::events`] and [`World::traffic`] can show what led to the moment.
-//! [`History::story`] always has the last [`STORY_KEPT`] important events, even if they are old. [`Marks`]
+//! [`History::story`] always has the last [`STORY_KEPT`] important events, even if they are old. [`TimelineMarks`]
 //! show where the important events of a branch are, also after the cursor. Long lists of marks are thinned.
 //! The exact events are then found by a replay.
 
@@ -92,7 +92,7 @@ pub use edit::Misfit;
 pub use fate::MessageFate;
 pub use forecast::Forecast;
 pub use fork::BRANCHES_MAX;
-pub use marks::{Kinds, MARKS_MAX, Mark, MarkKind, Marks, Reign, is_step, kind_of};
+pub use marks::{MARKS_MAX, MarkKind, MarkKinds, Reign, TimelineMark, TimelineMarks, is_step, kind_of};
 pub use measurement::Measurement;
 pub use note::Note;
 pub use revision::Revision;
@@ -250,7 +250,7 @@ impl History {
 
     /// Plays to the time `us`. Before the head, this repeats the old events. After it, the branch grows.
     pub fn play_to(&mut self, us: u64) {
-        self.play(us, u64::MAX, Kinds::NONE);
+        self.play(us, u64::MAX, MarkKinds::NONE);
     }
 
     /// How many steps have been played on all branches. Steps that branches share count once.
@@ -266,7 +266,7 @@ impl History {
 
     /// Plays to the time `us`, but stops at the first moment with an event of the kinds `stop`, where the watcher says so, and after
     /// about `happenings_max` steps. If the history is full, it does not play beyond the head.
-    pub fn play(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> StopReason {
+    pub fn play(&mut self, us: u64, happenings_max: u64, stop: MarkKinds) -> StopReason {
         if self.is_at_head() && us > self.moment().at_us && self.kept() >= self.kept_max {
             return StopReason::Full;
         }

@@ -48,9 +48,9 @@ pub enum MarkKind {
 
 /// The kinds of marks at which playing or a search stops.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Kinds(pub &'static [MarkKind]);
+pub struct MarkKinds(pub &'static [MarkKind]);
 
-impl Kinds {
+impl MarkKinds {
     pub const NONE: Self = Self(&[]);
     /// An election has ended, with a leader or with split votes.
     pub const ELECTIONS: Self = Self(&[MarkKind::Election, MarkKind::SplitVote]);
@@ -71,7 +71,7 @@ impl Kinds {
 /// An important event. In a list that was thinned, a mark can stand for several events of the same kind in a
 /// row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Mark {
+pub struct TimelineMark {
     /// The simulated time of the first event, in microseconds.
     pub first_us: u64,
     /// The number of the first event.
@@ -86,7 +86,7 @@ pub struct Mark {
     pub cluster: Option<ClusterId>,
 }
 
-impl Mark {
+impl TimelineMark {
     fn joined(self, later: Self) -> Self {
         Self { last_seq: later.last_seq, count: self.count.saturating_add(later.count), ..self }
     }
@@ -105,15 +105,15 @@ pub struct Reign {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Marks {
-    tracks: Table<MarkKind, Vec<Mark>>,
+pub struct TimelineMarks {
+    tracks: Table<MarkKind, Vec<TimelineMark>>,
     reigns: Vec<Reign>,
 }
 
-impl Marks {
+impl TimelineMarks {
     /// The marks of a kind, in order.
     #[must_use]
-    pub fn of(&self, kind: MarkKind) -> &[Mark] {
+    pub fn of(&self, kind: MarkKind) -> &[TimelineMark] {
         self.tracks.get(&kind).map_or(&[], Vec::as_slice)
     }
 
@@ -147,7 +147,7 @@ impl Marks {
         let track = self.tracks.or_default(kind);
         // Each time that a list is thinned, a mark stands for twice as many events.
         let full = track.first().map_or(1, |first| first.count);
-        let mark = Mark {
+        let mark = TimelineMark {
             first_us: event.at_us,
             first_seq: event.seq,
             last_seq: event.seq,
@@ -160,7 +160,7 @@ impl Marks {
             _ => track.push(mark),
         }
         if track.len() > MARKS_MAX {
-            thin(track, Mark::joined);
+            thin(track, TimelineMark::joined);
         }
     }
 
@@ -309,8 +309,8 @@ mod tests {
         }
     }
 
-    fn marks(count: u64) -> Marks {
-        let mut marks = Marks::default();
+    fn marks(count: u64) -> TimelineMarks {
+        let mut marks = TimelineMarks::default();
         (1..=count).for_each(|seq| marks.note(&event(seq), |_| None));
         marks
     }
@@ -338,7 +338,7 @@ mod tests {
 
     #[test]
     fn a_restart_is_not_marked_as_a_fault() {
-        let mut marks = Marks::default();
+        let mut marks = TimelineMarks::default();
         let node = NodeId(2);
         for (seq, command) in [Command::Crash { node }, Command::Restart { node }].into_iter().enumerate() {
             let what = What::Commanded { command };

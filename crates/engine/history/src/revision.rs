@@ -3,7 +3,7 @@
 //! The work is done on a copy and in slices. So a page stays usable, and can give an unfinished change up.
 
 use crate::edit::{Edit, EditError, PendingEdit, Pin};
-use crate::{BranchId, History, Kinds, Moment, StopReason};
+use crate::{BranchId, History, MarkKinds, Moment, StopReason};
 
 pub struct Revision {
     history: History,
@@ -75,7 +75,7 @@ impl Revision {
             return Ok(true);
         }
         self.history.seek(head);
-        Ok(self.history.play(self.until_us, steps.max(1), Kinds::NONE) != StopReason::Interrupted)
+        Ok(self.history.play(self.until_us, steps.max(1), MarkKinds::NONE) != StopReason::Interrupted)
     }
 
     /// The pins as the edit wants them, until its replay has tried all of them.

@@ -11,7 +11,7 @@ use recraft_sim::run::Run;
 use recraft_sim::setup::Setup;
 
 use super::edit::{EditLinks, SavedPins};
-use super::{BRANCHES_MAX, Branch, BranchId, Fork, History, Kinds, Moment, SPACING, StopReason, Watch};
+use super::{BRANCHES_MAX, Branch, BranchId, Fork, History, MarkKinds, Moment, SPACING, StopReason, Watch};
 
 /// Ids and counts above this come from damage. Adding to them could overflow.
 const NUMBER_MAX: u32 = 1 << 30;
@@ -160,7 +160,7 @@ impl Restoring {
         loop {
             let place = self.history.current;
             let left = end.saturating_sub(self.history.kept());
-            match self.history.play(self.saved.branches[place].head_us, left, Kinds::NONE) {
+            match self.history.play(self.saved.branches[place].head_us, left, MarkKinds::NONE) {
                 StopReason::Interrupted => return false,
                 StopReason::MarkReached if left == 0 => return false,
                 StopReason::MarkReached => {}

@@ -6,7 +6,7 @@ use recraft_sim::command::TimedCommand;
 use recraft_sim::event::Event;
 
 use super::cursor::{Cursor, Step};
-use super::marks::{Kinds, MarkKind};
+use super::marks::{MarkKind, MarkKinds};
 use super::{History, Moment};
 
 /// How far the search goes beyond the played part, in simulated microseconds and in steps.
@@ -20,7 +20,7 @@ pub enum Stop {
     /// Stops where a [named step](recraft_sim::steps) begins, and where a rule is violated.
     NamedStep,
     /// Stops at events of these kinds.
-    At(Kinds),
+    At(MarkKinds),
     /// Stops when a message arrives at this node.
     ArrivalAt(NodeId),
 }
@@ -30,7 +30,7 @@ impl Stop {
         match self {
             Self::Anything => step != Step::Look,
             Self::NamedStep => {
-                cursor.has_begun_named_step() || Self::At(Kinds::VIOLATIONS).is_at(step, cursor)
+                cursor.has_begun_named_step() || Self::At(MarkKinds::VIOLATIONS).is_at(step, cursor)
             }
             Self::At(kinds) => cursor.fresh().any(|event| kinds.has(event)),
             Self::ArrivalAt(node) => step == Step::Happening(Some(node)),

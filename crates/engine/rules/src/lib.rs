@@ -61,7 +61,7 @@ pub use heap::Value;
 pub use likeness::{Example, Likeness, likeness, without_body};
 pub use raft::{ChangedRules, text_of};
 pub use run::{Call, Seen, Trace};
-pub use witness::{Line, RuleCall, Witness};
+pub use witness::{RuleCall, Witness, WitnessLine};
 
 use syntax::Function;
 

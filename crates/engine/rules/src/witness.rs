@@ -25,7 +25,7 @@ pub struct RuleCall {
 
 /// A line of a text, with what a decision has looked at there.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Line {
+pub struct WitnessLine {
     pub text: String,
     /// Expressions and their values, such as `me.term` and `3`.
     pub seen: Vec<(String, String)>,
@@ -36,9 +36,12 @@ pub struct Line {
 impl RuleCall {
     /// The lines of the text.
     #[must_use]
-    pub fn lines(&self) -> Vec<Line> {
-        let mut lines: Vec<_> =
-            self.text.lines().map(|text| Line { text: text.to_owned(), ..Line::default() }).collect();
+    pub fn lines(&self) -> Vec<WitnessLine> {
+        let mut lines: Vec<_> = self
+            .text
+            .lines()
+            .map(|text| WitnessLine { text: text.to_owned(), ..WitnessLine::default() })
+            .collect();
         for seen in &self.trace.seen {
             let Some(written) = self.text.get(seen.at.from as usize..seen.at.to as usize) else { continue };
             let Some(line) = lines.get_mut(seen.at.place(&self.text).0 - 1) else { continue };

@@ -4,7 +4,7 @@
 use recraft_sim::{codec_of_choice, codec_of_record};
 
 use crate::explore::Shard;
-use crate::explore::goals::Wish;
+use crate::explore::goals::Situation;
 use crate::explore::hunt::{Faults, Find, Found, Goal, Hunt};
 use crate::explore::rule_check::RuleCheck;
 use crate::search_job::{Report, SearchJob};
@@ -14,9 +14,9 @@ codec_of_record!(Shard { index, of });
 codec_of_record!(Hunt { goal, seed, runs, shard, faults, mistakes, rules, extensions, replays_max });
 codec_of_record!(RuleCheck { rules, seed, shard });
 codec_of_record!(Find { nth, run, at_us, what });
-codec_of_choice!(Goal { 0 => AnythingWrong, 1 => Violation(property), 2 => Wish(wish) });
-codec_of_choice!(Found { 0 => Violated(property), 1 => Lost(what), 2 => Stuck(what), 3 => Shown(wish) });
-codec_of_choice!(Wish {
+codec_of_choice!(Goal { 0 => AnythingWrong, 1 => Violation(property), 2 => Situation(situation) });
+codec_of_choice!(Found { 0 => Violated(property), 1 => Lost(what), 2 => Stuck(what), 3 => Shown(situation) });
+codec_of_choice!(Situation {
     0 => SplitVote,
     1 => TwoLeaders,
     2 => EntryOverwritten,

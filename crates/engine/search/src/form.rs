@@ -34,17 +34,17 @@ impl Default for Form {
 }
 
 impl Form {
-    /// The small world to search, if there is one. A wish needs random runs, because small worlds only show
+    /// The small world to search, if there is one. A situation needs random runs, because small worlds only show
     /// failures.
     pub fn small_world(&self) -> Option<u32> {
-        if matches!(self.goal, Goal::Wish(_)) { None } else { self.world }
+        if matches!(self.goal, Goal::Situation(_)) { None } else { self.world }
     }
 
     /// The safety property that the search should violate.
     pub const fn property(&self) -> Option<Property> {
         match self.goal {
             Goal::Violation(property) => Some(property),
-            Goal::AnythingWrong | Goal::Wish(_) => None,
+            Goal::AnythingWrong | Goal::Situation(_) => None,
         }
     }
 

@@ -53,7 +53,7 @@ pub enum Fault {
 
 /// What a client says.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Says<'a> {
+pub struct ClientStatus<'a> {
     pub client: ClientId,
     pub request: &'a Request,
     /// How long it has waited. `None` as long as nobody waits long.
@@ -149,7 +149,7 @@ impl<'a> Facts<'a> {
 
     /// What the user's clients say, by id.
     #[must_use]
-    pub fn says(&self) -> Vec<Says<'a>> {
+    pub fn says(&self) -> Vec<ClientStatus<'a>> {
         let waited = |request: &Request| {
             let until = request.answer.as_ref().map_or(self.now_us, |answer| answer.at_us);
             until.saturating_sub(request.since_us)
@@ -157,7 +157,7 @@ impl<'a> Facts<'a> {
         // Then the broken rule is visible, and both answers were right for the nodes that gave them.
         let torn = self.torn(&self.asked_keys()).map(|(key, _)| key);
         let times = self.requests.iter().any(|(_, request)| waited(request) > LONG_US);
-        let says = |(client, request): (ClientId, &'a Request)| Says {
+        let says = |(client, request): (ClientId, &'a Request)| ClientStatus {
             client,
             request,
             waited_us: times.then(|| waited(request)),
@@ -305,7 +305,7 @@ impl Held<'_> {
     }
 }
 
-impl Says<'_> {
+impl ClientStatus<'_> {
     /// What the client wants and what it got, in one sentence.
     #[must_use]
     pub fn words(&self) -> String {

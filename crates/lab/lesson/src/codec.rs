@@ -4,7 +4,7 @@
 use recraft_sim::codec::{Codec, Reader, Unreadable, write_number};
 use recraft_sim::{codec_of_choice, codec_of_record};
 
-use super::{Beat, Kind, Layout, Link, Marks, Says, Script, Shown};
+use super::{Beat, BeatText, Layout, Link, Script, Shown, SymbolKind, VisibleSymbols};
 
 /// In the place of a layout: the script shows only what it names. Its layout and the kinds that it keeps follow.
 const ONLY_NAMED: u64 = 3;
@@ -22,8 +22,8 @@ impl Codec for Script {
             roles.write(out);
         }
         match marks {
-            Marks::All => layout.write(out),
-            Marks::Named(kept) => {
+            VisibleSymbols::All => layout.write(out),
+            VisibleSymbols::Named(kept) => {
                 write_number(ONLY_NAMED, out);
                 layout.write(out);
                 kept.write(out);
@@ -40,8 +40,8 @@ impl Codec for Script {
             number = from.number()?;
         }
         let (layout, marks) = match number {
-            ONLY_NAMED => (Codec::read(from)?, Marks::Named(Codec::read(from)?)),
-            number => (Layout::numbered(number)?, Marks::All),
+            ONLY_NAMED => (Codec::read(from)?, VisibleSymbols::Named(Codec::read(from)?)),
+            number => (Layout::numbered(number)?, VisibleSymbols::All),
         };
         Ok(Self { run, beats, end, layout, marks, roles })
     }
@@ -73,7 +73,7 @@ impl Codec for Layout {
     }
 }
 
-impl Codec for Says {
+impl Codec for BeatText {
     fn write(&self, out: &mut Vec<u8>) {
         match self {
             Self::Answer { text, because, whys } => {
@@ -151,7 +151,7 @@ impl Codec for Shown {
             0 => Self::Node(Codec::read(from)?),
             1 => Self::Cluster(Codec::read(from)?),
             2 => Self::Client(Codec::read(from)?),
-            3 => Self::Kind(Kind::Terms),
+            3 => Self::Kind(SymbolKind::Terms),
             4 => Self::Layout(Codec::read(from)?),
             5 => Self::Sign(Codec::read(from)?),
             6 => Self::Index(Codec::read(from)?),

@@ -3,11 +3,11 @@
 use recraft_protocol::mistakes::Mistakes;
 use recraft_sim::codec_of_choice;
 
-use super::{Beat, Group, Piece, Press, RingTurn, Says, Script, Shown, Spot};
+use super::{Beat, BeatText, Group, Piece, Press, RingTurn, Script, Shown, Spot};
 
 /// A kind of mark that can wait until a caption names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum SymbolKind {
     /// The logs below the nodes. The board always has its entries.
     Entries,
     /// Ballots, and the votes on the board.
@@ -34,7 +34,7 @@ pub enum Kind {
     Comparison,
 }
 
-impl Kind {
+impl SymbolKind {
     /// Each kind with its word in the scenario language.
     pub const WORDS: [(&'static str, Self); 14] = [
         ("entries", Self::Entries),
@@ -56,20 +56,20 @@ impl Kind {
 
 /// A set of kinds, as bits, so that a cue is cheap to copy in each frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Kinds(u16);
+pub struct SymbolKinds(u16);
 
-impl Kinds {
+impl SymbolKinds {
     pub const NONE: Self = Self(0);
     /// What a picture has if its author chooses nothing: all kinds but the quorum and the comparison.
-    pub const ALL: Self = Self(!(1 << Kind::Quorum as u16 | 1 << Kind::Comparison as u16));
+    pub const ALL: Self = Self(!(1 << SymbolKind::Quorum as u16 | 1 << SymbolKind::Comparison as u16));
 
     #[must_use]
-    pub const fn with(self, kind: Kind) -> Self {
+    pub const fn with(self, kind: SymbolKind) -> Self {
         Self(self.0 | 1 << kind as u16)
     }
 
     #[must_use]
-    pub const fn has(self, kind: Kind) -> bool {
+    pub const fn has(self, kind: SymbolKind) -> bool {
         self.0 & 1 << kind as u16 != 0
     }
 
@@ -79,19 +79,19 @@ impl Kinds {
     }
 }
 
-impl FromIterator<Kind> for Kinds {
-    fn from_iter<I: IntoIterator<Item = Kind>>(kinds: I) -> Self {
+impl FromIterator<SymbolKind> for SymbolKinds {
+    fn from_iter<I: IntoIterator<Item = SymbolKind>>(kinds: I) -> Self {
         kinds.into_iter().fold(Self::NONE, Self::with)
     }
 }
 
 /// Which marks the pictures of a lesson have.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Marks {
+pub enum VisibleSymbols {
     #[default]
     All,
     /// Those that a caption names, and these kinds throughout. What a caption does not name steps back.
-    Named(Vec<Kind>),
+    Named(Vec<SymbolKind>),
 }
 
 /// What a step asks of the picture. By default, everything is there, and nothing is lit.
@@ -108,9 +108,9 @@ pub struct Cue {
     /// The name in the caption at which the reader points.
     pub pointed: Option<Shown>,
     /// The kinds of marks that are there now.
-    pub shown: Kinds,
+    pub shown: SymbolKinds,
     /// The kinds of marks that are there at some step. They keep their room, so that the nodes need not move.
-    pub used: Kinds,
+    pub used: SymbolKinds,
     /// Whether this text or an earlier one calls a cluster by its name. Then even a plain Raft cluster needs a title.
     pub writes_cluster_name: bool,
     /// Whether the lesson shows only what it names. It is the same at all its steps.
@@ -157,8 +157,8 @@ impl Default for Cue {
             is_answer: false,
             dims: false,
             pointed: None,
-            shown: Kinds::ALL,
-            used: Kinds::ALL,
+            shown: SymbolKinds::ALL,
+            used: SymbolKinds::ALL,
             writes_cluster_name: false,
             is_sparing: false,
             turn: None,
@@ -169,26 +169,26 @@ impl Default for Cue {
 
 impl Cue {
     #[must_use]
-    pub const fn shows(&self, kind: Kind) -> bool {
+    pub const fn shows(&self, kind: SymbolKind) -> bool {
         self.shown.has(kind)
     }
 
     #[must_use]
-    pub const fn uses(&self, kind: Kind) -> bool {
+    pub const fn uses(&self, kind: SymbolKind) -> bool {
         self.used.has(kind) || self.shown.has(kind)
     }
 
     /// Whether the author has chosen this kind for this step. A question without `showing` has all kinds, but has chosen none.
     #[must_use]
-    pub fn asks_for(&self, kind: Kind) -> bool {
-        let has_all = self.shown.union(Kinds::ALL) == self.shown;
+    pub fn asks_for(&self, kind: SymbolKind) -> bool {
+        let has_all = self.shown.union(SymbolKinds::ALL) == self.shown;
         !has_all && self.shows(kind)
     }
 
     /// A picture that has all marks anyway knows of its caption only what it names.
     #[must_use]
     pub fn shows_quorum(&self) -> bool {
-        self.shows(Kind::Quorum) || self.names(Shown::Kind(Kind::Quorum))
+        self.shows(SymbolKind::Quorum) || self.names(Shown::Kind(SymbolKind::Quorum))
     }
 
     #[must_use]
@@ -209,7 +209,7 @@ impl Cue {
 
     /// The same marks, and one more kind.
     #[must_use]
-    pub const fn showing(mut self, kind: Kind) -> Self {
+    pub const fn showing(mut self, kind: SymbolKind) -> Self {
         self.shown = self.shown.with(kind);
         self
     }
@@ -223,7 +223,7 @@ impl Cue {
     /// The cue while the run plays from this step to the next one. No mark appears before its caption.
     #[must_use]
     pub fn playing(self) -> Self {
-        self.unlit().showing(Kind::Messages)
+        self.unlit().showing(SymbolKind::Messages)
     }
 }
 
@@ -231,17 +231,19 @@ impl Script {
     /// The cue while the run stands at each beat, and one more for the end, where the marks of the last beat stay.
     #[must_use]
     pub fn cues(&self) -> Vec<Cue> {
-        let used = (0..self.beats.len()).map(|place| self.kinds_at(place)).fold(Kinds::NONE, Kinds::union);
+        let used = (0..self.beats.len())
+            .map(|place| self.kinds_at(place))
+            .fold(SymbolKinds::NONE, SymbolKinds::union);
         let mut has_written_name = false;
         let mut cues = Vec::new();
         for place in 0..=self.beats.len() {
             let beat = self.beats.get(place);
-            let caption = beat.filter(|beat| matches!(beat.says, Says::Caption { .. }));
+            let caption = beat.filter(|beat| matches!(beat.says, BeatText::Caption { .. }));
             let turn = self.ring_turn_at(place).cloned();
             let shows = self.shows_at(place);
             let groups = Group::all_in(&shows);
-            let is_answer = beat.is_some_and(|beat| matches!(beat.says, Says::Answer { .. }));
-            if self.marks == Marks::All {
+            let is_answer = beat.is_some_and(|beat| matches!(beat.says, BeatText::Answer { .. }));
+            if self.marks == VisibleSymbols::All {
                 // Its author has chosen what is lit with `showing` alone.
                 cues.push(Cue {
                     named: shows,
@@ -249,7 +251,7 @@ impl Script {
                     is_answer,
                     turn,
                     shown: self.kinds_at(place),
-                    used: used.union(Kinds::ALL),
+                    used: used.union(SymbolKinds::ALL),
                     ..Cue::default()
                 });
                 continue;
@@ -276,13 +278,13 @@ impl Script {
     #[must_use]
     pub fn shows_at(&self, place: usize) -> Vec<Shown> {
         match self.beats.get(place).map(|beat| &beat.says) {
-            Some(Says::Caption { shows, .. }) => shows.clone(),
-            Some(Says::Answer { .. }) => {
-                let is_question = |beat: &&Beat| matches!(beat.says, Says::Question { .. });
+            Some(BeatText::Caption { shows, .. }) => shows.clone(),
+            Some(BeatText::Answer { .. }) => {
+                let is_question = |beat: &&Beat| matches!(beat.says, BeatText::Question { .. });
                 let asked = self.beats[..place].iter().rfind(is_question).map_or_default(Beat::shows);
                 asked.iter().copied().filter(|shown| shown.is_for_answer()).collect()
             }
-            Some(Says::Question { .. }) | None => Vec::new(),
+            Some(BeatText::Question { .. }) | None => Vec::new(),
         }
     }
 
@@ -295,31 +297,31 @@ impl Script {
     /// Whether the terms are large at this beat: the latest text that says what it shows has asked for them.
     #[must_use]
     pub fn shows_terms_at(&self, place: usize) -> bool {
-        if matches!(&self.marks, Marks::Named(kept) if kept.contains(&Kind::Terms)) {
+        if matches!(&self.marks, VisibleSymbols::Named(kept) if kept.contains(&SymbolKind::Terms)) {
             return true;
         }
         let mut before = self.beats.iter().take(place.saturating_add(1)).rev();
         let latest =
-            before.find(|beat| matches!(beat.says, Says::Caption { .. }) || !beat.shows().is_empty());
-        latest.is_some_and(|beat| beat.named().contains(&Shown::Kind(Kind::Terms)))
+            before.find(|beat| matches!(beat.says, BeatText::Caption { .. }) || !beat.shows().is_empty());
+        latest.is_some_and(|beat| beat.named().contains(&Shown::Kind(SymbolKind::Terms)))
     }
 
-    fn kinds_at(&self, place: usize) -> Kinds {
+    fn kinds_at(&self, place: usize) -> SymbolKinds {
         // An answer has the marks of its question.
         let mut before = self.beats.iter().take(place.saturating_add(1)).rev();
-        let beat = before.find(|beat| !matches!(beat.says, Says::Answer { .. }));
-        let Marks::Named(kept) = &self.marks else {
+        let beat = before.find(|beat| !matches!(beat.says, BeatText::Answer { .. }));
+        let VisibleSymbols::Named(kept) = &self.marks else {
             let shows = beat.map_or_default(Beat::shows);
-            return Kinds::ALL.union(shows.iter().copied().filter_map(Shown::kind).collect());
+            return SymbolKinds::ALL.union(shows.iter().copied().filter_map(Shown::kind).collect());
         };
         let Some(beat) = beat else {
             return kept.iter().copied().collect();
         };
         // A turn in the ring has its own marks.
         let is_ring_turn = beat.you().is_some() && self.asks_in_ring(place);
-        if matches!(beat.says, Says::Question { .. }) && beat.shows().is_empty() && !is_ring_turn {
+        if matches!(beat.says, BeatText::Question { .. }) && beat.shows().is_empty() && !is_ring_turn {
             // Any mark could be its evidence.
-            return Kinds::ALL;
+            return SymbolKinds::ALL;
         }
         let named = beat.named().into_iter().filter_map(Shown::kind);
         named.chain(kept.iter().copied()).collect()
@@ -332,7 +334,7 @@ fn writes_cluster_name(beat: &Beat) -> bool {
     beat.pieces().iter().any(is_name)
 }
 
-codec_of_choice!(Kind {
+codec_of_choice!(SymbolKind {
     0 => Entries,
     1 => Votes,
     2 => Clients,

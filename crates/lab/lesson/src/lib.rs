@@ -21,7 +21,7 @@ use recraft_sim::command::Command;
 use recraft_sim::run::{Moment, Run};
 use recraft_sim::world::World;
 
-pub use cue::{Cue, Kind, Kinds, Marks, MoveCue};
+pub use cue::{Cue, MoveCue, SymbolKind, SymbolKinds, VisibleSymbols};
 pub use emphasis::Emphasis;
 pub use group::{Group, Grouped};
 pub use moves::{Flashback, Press, Spot, Verb, YourMove};
@@ -79,7 +79,7 @@ pub struct Script {
     pub end: Moment,
     /// The layout of the stage, unless a caption names another one.
     pub layout: Layout,
-    pub marks: Marks,
+    pub marks: VisibleSymbols,
     /// One for each beat. Empty if all are [usual](Role::Usual).
     pub roles: Vec<Role>,
 }
@@ -117,7 +117,7 @@ impl Lesson {
     pub fn with_opening(mut self) -> Self {
         if self.script.beats.first().is_some_and(|beat| beat.at.at_us > 0) {
             let text = if self.about.is_empty() { self.title.clone() } else { self.about.clone() };
-            self.script.begin_with(Beat { at: Moment { at_us: 0, given: 0 }, says: Says::plain(text) });
+            self.script.begin_with(Beat { at: Moment { at_us: 0, given: 0 }, says: BeatText::plain(text) });
             self.has_opening = true;
         }
         self
@@ -133,7 +133,7 @@ impl Lesson {
     #[must_use]
     pub fn ends_with(&self, place: usize) -> bool {
         let Some([last]) = self.script.beats.get(place..) else { return false };
-        matches!(last.says, Says::Caption { .. })
+        matches!(last.says, BeatText::Caption { .. })
             && last.at == self.script.end
             && last.side_road().is_none()
             && self.learned.is_empty()
@@ -152,7 +152,7 @@ impl Script {
     pub fn layout_at(&self, place: usize) -> Layout {
         let latest =
             self.beats.iter().take(place.saturating_add(1)).rev().find_map(|beat| match &beat.says {
-                Says::Caption { shows, .. } => Some(shows),
+                BeatText::Caption { shows, .. } => Some(shows),
                 _ => None,
             });
         let named = |shown: &Shown| if let Shown::Layout(layout) = shown { Some(*layout) } else { None };
@@ -162,11 +162,11 @@ impl Script {
     /// Whether this choice is right for the question at this beat. The right one has the text of the next answer.
     #[must_use]
     pub fn is_right(&self, question: usize, choice: usize) -> bool {
-        let Some(Says::Question { choices, .. }) = self.beats.get(question).map(|beat| &beat.says) else {
+        let Some(BeatText::Question { choices, .. }) = self.beats.get(question).map(|beat| &beat.says) else {
             return false;
         };
         let answer = self.beats[question..].iter().find_map(|beat| match &beat.says {
-            Says::Answer { text, .. } => Some(text),
+            BeatText::Answer { text, .. } => Some(text),
             _ => None,
         });
         answer.is_some() && choices.get(choice) == answer
@@ -217,12 +217,12 @@ impl Beat {
     /// The node for which the reader decides here.
     #[must_use]
     pub const fn you(&self) -> Option<NodeId> {
-        if let Says::Question { you, .. } = self.says { you } else { None }
+        if let BeatText::Question { you, .. } = self.says { you } else { None }
     }
 
     #[must_use]
     pub const fn your_move(&self) -> Option<&YourMove> {
-        if let Says::Caption { your_move, .. } = &self.says { your_move.as_ref() } else { None }
+        if let BeatText::Caption { your_move, .. } = &self.says { your_move.as_ref() } else { None }
     }
 
     #[must_use]
@@ -249,7 +249,7 @@ impl Beat {
     #[must_use]
     pub fn button(&self) -> Option<&str> {
         match &self.says {
-            Says::Caption { button: Some(button), .. } if !button.trim().is_empty() => Some(button),
+            BeatText::Caption { button: Some(button), .. } if !button.trim().is_empty() => Some(button),
             _ => None,
         }
     }
@@ -257,7 +257,7 @@ impl Beat {
     /// The name of the scenario that follows this beat as a side road, and the text of its button.
     #[must_use]
     pub fn side_road(&self) -> Option<(&str, &str)> {
-        let Says::Caption { see, .. } = &self.says else { return None };
+        let BeatText::Caption { see, .. } = &self.says else { return None };
         see.iter().find_map(|link| match link {
             Link::SideRoad { name, button } => Some((name.as_str(), button.as_str())),
             _ => None,
@@ -269,12 +269,12 @@ impl Beat {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Beat {
     pub at: Moment,
-    pub says: Says,
+    pub says: BeatText,
 }
 
 /// The text at a beat.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Says {
+pub enum BeatText {
     Caption {
         /// Without the brackets of its links.
         text: String,
@@ -307,7 +307,7 @@ pub enum Says {
     },
 }
 
-impl Says {
+impl BeatText {
     /// A caption that points at nothing, and links to nothing.
     #[must_use]
     pub const fn plain(text: String) -> Self {
@@ -333,7 +333,7 @@ pub enum Shown {
     /// The entries at this index.
     Index(Index),
     /// All marks of a kind. They stay until the next caption.
-    Kind(Kind),
+    Kind(SymbolKind),
     Layout(Layout),
     /// One node of an outlined [`Group`].
     Grouped(Grouped),
@@ -342,10 +342,10 @@ pub enum Shown {
 impl Shown {
     /// The kind of marks that must be there, so that the reader can see it.
     #[must_use]
-    pub const fn kind(self) -> Option<Kind> {
+    pub const fn kind(self) -> Option<SymbolKind> {
         match self {
-            Self::Client(_) => Some(Kind::Clients),
-            Self::Sign(_) | Self::Index(_) => Some(Kind::Entries),
+            Self::Client(_) => Some(SymbolKind::Clients),
+            Self::Sign(_) | Self::Index(_) => Some(SymbolKind::Entries),
             Self::Kind(kind) => Some(kind),
             Self::Node(_) | Self::Cluster(_) | Self::Layout(_) | Self::Grouped(_) => None,
         }
@@ -354,7 +354,7 @@ impl Shown {
     /// Whether it waits for the answer if a question names it. To point at it earlier would give the answer away.
     #[must_use]
     pub const fn is_for_answer(self) -> bool {
-        matches!(self, Self::Kind(Kind::Comparison)) || !matches!(self, Self::Kind(_))
+        matches!(self, Self::Kind(SymbolKind::Comparison)) || !matches!(self, Self::Kind(_))
     }
 }
 

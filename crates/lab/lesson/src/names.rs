@@ -6,7 +6,7 @@ use recraft_protocol::types::{ClientId, ClusterId, NodeId};
 use recraft_sim::{codec_of_choice, codec_of_record};
 
 use super::emphasis::{Emphasis, Span, spans};
-use super::{Beat, Kind, Says, Shown};
+use super::{Beat, BeatText, Shown, SymbolKind};
 
 /// An entry that is a step of a split or a merge. It has a letter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,7 +102,7 @@ pub fn named_by_link(target: &str) -> Option<Shown> {
     if let Some(index) = target.strip_prefix("entry ") {
         return index.parse().ok().map(Shown::Index);
     }
-    let kind = Kind::WORDS.into_iter().find(|(word, _)| *word == target);
+    let kind = SymbolKind::WORDS.into_iter().find(|(word, _)| *word == target);
     kind.map(|(_, kind)| Shown::Kind(kind)).or_else(|| name(target))
 }
 
@@ -196,8 +196,8 @@ impl Beat {
     #[must_use]
     pub fn pieces(&self) -> Vec<Piece<'_>> {
         match &self.says {
-            Says::Caption { text, phrases, .. } => pieces(text, phrases),
-            Says::Question { text, .. } | Says::Answer { text, .. } => pieces(text, &[]),
+            BeatText::Caption { text, phrases, .. } => pieces(text, phrases),
+            BeatText::Question { text, .. } | BeatText::Answer { text, .. } => pieces(text, &[]),
         }
     }
 
@@ -205,8 +205,8 @@ impl Beat {
     #[must_use]
     pub fn shows(&self) -> &[Shown] {
         match &self.says {
-            Says::Caption { shows, .. } | Says::Question { shows, .. } => shows,
-            Says::Answer { .. } => &[],
+            BeatText::Caption { shows, .. } | BeatText::Question { shows, .. } => shows,
+            BeatText::Answer { .. } => &[],
         }
     }
 

@@ -6,7 +6,7 @@ use recraft_protocol::types::{Epoch, NodeId, NodeSet, Term};
 use recraft_sim::turn::{Answer, Turn};
 use recraft_sim::{codec_of_choice, codec_of_record};
 
-use super::{Beat, Layout, Says, Script};
+use super::{Beat, BeatText, Layout, Script};
 
 /// What the reader is at a beat.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,7 +87,7 @@ impl Script {
     /// For an answer, the place before it. Any other place stays.
     fn place_of_question(&self, place: usize) -> usize {
         match self.beats.get(place) {
-            Some(Beat { says: Says::Answer { .. }, .. }) => place.saturating_sub(1),
+            Some(Beat { says: BeatText::Answer { .. }, .. }) => place.saturating_sub(1),
             _ => place,
         }
     }

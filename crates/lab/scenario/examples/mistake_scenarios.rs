@@ -12,7 +12,7 @@ use recraft_protocol::mistakes::Mistake;
 use recraft_scenario::write;
 use recraft_search::explore::mistakes::{knobs_for, only_delays, runs_for};
 use recraft_search::explore::shrink::{Limits, Shrunk, shrink};
-use recraft_search::explore::{Campaign, Kind};
+use recraft_search::explore::{Campaign, FailureKind};
 
 /// The seed of the random runs.
 const SEED: u64 = 1;
@@ -45,7 +45,8 @@ fn smallest(mistake: Mistake) -> Option<Shrunk> {
     let campaign = Campaign { seed: SEED, runs: runs_for(mistake), knobs: knobs_for(mistake) };
     let limits = Limits { replays_max: 3_000, seeds: 5 };
     let outcomes = (0..campaign.runs).map(|nth| campaign.explore(nth));
-    let shows = |kind: Kind| !matches!(kind, Kind::Stuck | Kind::Late) || only_delays(mistake);
+    let shows =
+        |kind: FailureKind| !matches!(kind, FailureKind::Stuck | FailureKind::Late) || only_delays(mistake);
     outcomes
         .filter(|outcome| outcome.failure.as_ref().is_some_and(|failure| shows(failure.kind())))
         .take(CHOICES)
@@ -61,7 +62,7 @@ fn scenario(mistake: Mistake, shrunk: &Shrunk) -> String {
     let _ = writeln!(text, "title \"The mistake {mistake}\"");
     // The library is always played in the latest edition.
     text.extend(story.split_inclusive('\n').filter(|line| !line.starts_with("edition ")));
-    if matches!(shrunk.failure.kind(), Kind::Stuck | Kind::Late) {
+    if matches!(shrunk.failure.kind(), FailureKind::Stuck | FailureKind::Late) {
         let _ = writeln!(text, "expect not everything is settled");
     }
     let world = shrunk.run.play(shrunk.ended_us);

@@ -5,7 +5,7 @@ use recraft_protocol::table::SmallSet;
 use recraft_sim::codec_of_record;
 
 use crate::error::Problem;
-use crate::expected::{Expected, Kind};
+use crate::expected::{Expected, TokenKind};
 use crate::lex::is_word_part;
 use crate::parse;
 use crate::typed::Plain;
@@ -78,14 +78,14 @@ fn choices(what: &Expected, text: &str) -> Vec<String> {
         Expected::Kind(kind) => kind,
     };
     match kind {
-        Kind::Node => numbered(text, "n"),
-        Kind::Cluster => numbered(text, "c"),
-        Kind::Client => numbered(text, "k"),
-        Kind::Transaction => numbered(text, "tx"),
-        Kind::Message => numbered(text, "m"),
-        Kind::NameOfNode => names(text),
-        Kind::Time => ["100ms", "300ms", "1s", "2s"].map(str::to_owned).to_vec(),
-        Kind::Quoted => vec!["\"\"".to_owned()],
+        TokenKind::Node => numbered(text, "n"),
+        TokenKind::Cluster => numbered(text, "c"),
+        TokenKind::Client => numbered(text, "k"),
+        TokenKind::Transaction => numbered(text, "tx"),
+        TokenKind::Message => numbered(text, "m"),
+        TokenKind::NameOfNode => names(text),
+        TokenKind::Time => ["100ms", "300ms", "1s", "2s"].map(str::to_owned).to_vec(),
+        TokenKind::Quoted => vec!["\"\"".to_owned()],
         _ => Vec::new(),
     }
 }
@@ -178,7 +178,7 @@ mod tests {
             {
                 let named = parse(&format!("{HEAD}let {word} be n1"));
                 // Older scenarios can have given the word for a kind of marks to a node. Then it means the node.
-                let is_kind = recraft_lesson::Kind::WORDS.iter().any(|(kind, _)| kind == word);
+                let is_kind = recraft_lesson::SymbolKind::WORDS.iter().any(|(kind, _)| kind == word);
                 assert!(named.is_err() || is_kind || MAY_BE_NAMES.contains(&word.as_str()), "{line}{word}");
             }
         }

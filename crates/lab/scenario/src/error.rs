@@ -138,11 +138,11 @@ fn distance(a: &str, b: &str) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::expected::Kind;
+    use crate::expected::TokenKind;
 
     #[test]
     fn an_error_shows_its_place_and_a_mark_under_it() {
-        let expected = vec![Expected::Kind(Kind::Node)];
+        let expected = vec![Expected::Kind(TokenKind::Node)];
         let problem = Problem::Unexpected { found: "`x`".into(), expected, meant: None };
         let error = ScenarioError { line: 12, column: 7, width: 1, problem, text: "crash x".into() };
         let shown = "line 12, column 7: found `x`, expected a node such as n3\n12 | crash x\n   |       ^";
@@ -151,7 +151,7 @@ mod tests {
 
     #[test]
     fn a_misspelled_word_gets_a_suggestion() {
-        let expected = [Expected::word("crash"), Expected::word("restart"), Expected::Kind(Kind::Node)];
+        let expected = [Expected::word("crash"), Expected::word("restart"), Expected::Kind(TokenKind::Node)];
         assert_eq!(nearest("`restrat`", &expected), Some("restart"));
         assert_eq!(nearest("`banana`", &expected), None);
         assert_eq!(nearest("the end of the line", &expected), None);

@@ -10,12 +10,12 @@ use recraft_i18n::t;
 pub enum Expected {
     /// A word or symbol of the language.
     Word(String),
-    Kind(Kind),
+    Kind(TokenKind),
 }
 
 /// Parts of a line that are not words of the language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum TokenKind {
     End,
     Node,
     Cluster,
@@ -61,7 +61,7 @@ impl Expected {
     }
 }
 
-impl Kind {
+impl TokenKind {
     /// Its name in the middle of a sentence.
     #[must_use]
     pub fn name(self) -> &'static str {

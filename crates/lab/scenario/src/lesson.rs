@@ -5,7 +5,7 @@ use std::ops::Deref;
 use recraft_history::Moment;
 use recraft_i18n::t;
 use recraft_i18n::wide::{columns, word_count};
-use recraft_lesson::{Beat, Layout, Lesson, Role, Says, Script, Shown};
+use recraft_lesson::{Beat, BeatText, Layout, Lesson, Role, Script, Shown};
 use recraft_sim::command::Command;
 
 use crate::library::Entry;
@@ -90,18 +90,18 @@ fn beats_of(told: Told, usual: Layout) -> Vec<Beat> {
             if layout != usual {
                 shows.push(Shown::Layout(layout));
             }
-            vec![Says::Caption { text, phrases, shows, see, button, your_move }]
+            vec![BeatText::Caption { text, phrases, shows, see, button, your_move }]
         }
         Telling::Asked(question) => {
             let choices = question.choices.into_iter().map(|choice| choice.text).collect();
             let because = question.because;
-            let answer = question.answer.map(|text| Says::Answer { text, because, whys: Vec::new() });
-            [Says::Question { text: question.text, choices, you: question.you, shows: question.shows }]
+            let answer = question.answer.map(|text| BeatText::Answer { text, because, whys: Vec::new() });
+            [BeatText::Question { text: question.text, choices, you: question.you, shows: question.shows }]
                 .into_iter()
                 .chain(answer)
                 .collect()
         }
-        Telling::Revealed { answer, because, whys } => vec![Says::Answer { text: answer, because, whys }],
+        Telling::Revealed { answer, because, whys } => vec![BeatText::Answer { text: answer, because, whys }],
         Telling::Expected(_) | Telling::Failed(_) => Vec::new(),
     };
     says.into_iter().map(|says| Beat { at: told.at, says }).collect()

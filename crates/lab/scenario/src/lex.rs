@@ -15,7 +15,7 @@ use winnow::stream::{LocatingSlice, Location, Stateful, Stream};
 use winnow::token::{any, one_of, take_while};
 
 use crate::error::Problem;
-use crate::expected::{Expected, Kind};
+use crate::expected::{Expected, TokenKind};
 use crate::source::{Span, SpanKind};
 
 /// A line as it is being read.
@@ -106,7 +106,7 @@ impl Notes {
 fn found(rest: &str) -> (String, usize) {
     let word: String = rest.chars().take_while(|&c| is_word_part(c)).collect();
     match rest.chars().next() {
-        None | Some('#') => (Kind::End.name().to_owned(), 0),
+        None | Some('#') => (TokenKind::End.name().to_owned(), 0),
         Some('"') if rest.matches('"').count() == 1 => {
             (t!("text without a closing quotation mark").to_owned(), rest.len())
         }
@@ -202,7 +202,11 @@ pub(crate) fn first_of<T>(line: &mut Line<'_>, choices: &[fn(&mut Line<'_>) -> R
 
 /// The end of the line, or a comment.
 pub(crate) fn end(line: &mut Line<'_>) -> Read<()> {
-    if line.is_empty() || line.starts_with('#') { Ok(()) } else { missing(line, Expected::Kind(Kind::End)) }
+    if line.is_empty() || line.starts_with('#') {
+        Ok(())
+    } else {
+        missing(line, Expected::Kind(TokenKind::End))
+    }
 }
 
 /// Reads these words, one after the other.
@@ -253,7 +257,7 @@ pub(crate) fn has_sign(line: &mut Line<'_>, expected: &str) -> bool {
 }
 
 /// Reads a whole word, and turns it into a value with `pick`.
-pub(crate) fn word_as<T>(line: &mut Line<'_>, what: Kind, pick: impl Fn(&str) -> Option<T>) -> Read<T> {
+pub(crate) fn word_as<T>(line: &mut Line<'_>, what: TokenKind, pick: impl Fn(&str) -> Option<T>) -> Read<T> {
     let any_case = line.state.any_case.get();
     let from = line.current_token_start();
     let written = next_word(line);
@@ -283,7 +287,7 @@ pub(crate) fn one_word<T: Clone>(line: &mut Line<'_>, choices: &[(&str, T)]) -> 
     Err(EmptyError)
 }
 
-pub(crate) fn number<T: std::str::FromStr>(line: &mut Line<'_>, what: Kind) -> Read<T> {
+pub(crate) fn number<T: std::str::FromStr>(line: &mut Line<'_>, what: TokenKind) -> Read<T> {
     let from = line.current_token_start();
     let digits = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit()).then(|| word.to_owned());
     let word = spanned(line, SpanKind::Number, |line| word_as(line, what, digits))?;
@@ -294,7 +298,7 @@ pub(crate) fn number<T: std::str::FromStr>(line: &mut Line<'_>, what: Kind) -> R
 }
 
 /// A number after a prefix: `n3`, `c1`, `tx1`.
-pub(crate) fn numbered(line: &mut Line<'_>, letters: &str, what: Kind) -> Read<u32> {
+pub(crate) fn numbered(line: &mut Line<'_>, letters: &str, what: TokenKind) -> Read<u32> {
     word_as(line, what, |word| digits(word.strip_prefix(letters)?))
 }
 
@@ -305,7 +309,7 @@ pub(crate) fn digits(text: &str) -> Option<u32> {
 
 /// A duration in microseconds: `300ms`, `2s`, `1.5s`, `50us`, `1min`.
 pub(crate) fn time(line: &mut Line<'_>) -> Read<u64> {
-    spanned(line, SpanKind::Time, |line| word_as(line, Kind::Time, time_of))
+    spanned(line, SpanKind::Time, |line| word_as(line, TokenKind::Time, time_of))
 }
 
 /// A time as the language writes it, in microseconds: `100ms`, `1.5s`.
@@ -325,7 +329,7 @@ pub fn time_of(word: &str) -> Option<u64> {
 
 /// A percentage in parts per million: `1%`, `0.25%`.
 pub(crate) fn percent(line: &mut Line<'_>) -> Read<u32> {
-    let what = Kind::Share;
+    let what = TokenKind::Share;
     let start = line.checkpoint();
     let number = word_as(line, what, |word| fixed(word, 4).and_then(|ppm| u32::try_from(ppm).ok()))?;
     if !line.starts_with('%') {
@@ -360,7 +364,7 @@ pub(crate) fn quoted(line: &mut Line<'_>) -> Read<String> {
         text.push(c);
         text
     });
-    piece(line, Expected::Kind(Kind::Quoted), ('"', letters, '"').map(|(_, text, _)| text))
+    piece(line, Expected::Kind(TokenKind::Quoted), ('"', letters, '"').map(|(_, text, _)| text))
 }
 
 /// The text that stands in these quotation marks, without its escapes. It is the opposite of [`crate::write::quoted`].
@@ -394,7 +398,7 @@ fn is_plain_part(c: char) -> bool {
 }
 
 /// A key or a value: a plain word, or text in quotation marks.
-pub(crate) fn text(line: &mut Line<'_>, what: Kind) -> Read<String> {
+pub(crate) fn text(line: &mut Line<'_>, what: TokenKind) -> Read<String> {
     let from = line.current_token_start();
     suggest_quotes(line, what);
     let text = match maybe(line, quoted) {
@@ -406,8 +410,9 @@ pub(crate) fn text(line: &mut Line<'_>, what: Kind) -> Read<String> {
 }
 
 /// If the next key or value needs quotation marks, prepares this advice. It appears only if the line fails inside that word.
-fn suggest_quotes(line: &Line<'_>, what: Kind) {
-    let ends_word = |c: char| c.is_whitespace() || "(),|#\"".contains(c) || (c == '=' && what == Kind::Key);
+fn suggest_quotes(line: &Line<'_>, what: TokenKind) {
+    let ends_word =
+        |c: char| c.is_whitespace() || "(),|#\"".contains(c) || (c == '=' && what == TokenKind::Key);
     let word = line.peek_finish().split(ends_word).next().unwrap_or_default();
     // These signs are more likely meant as syntax, as in `x: 1`, `x == 1` or `'a b'`.
     let is_syntax = word.ends_with(':') || word.starts_with(['=', '\'']);

@@ -77,7 +77,7 @@ pub use complete::{Completion, complete};
 pub use data::StartData;
 pub use edition::{edition_note, parse_as_of, play_in_its_edition, play_in_its_edition_until, with_edition};
 pub use error::{Problem, ScenarioError, most_similar};
-pub use expected::{Expected, Kind};
+pub use expected::{Expected, TokenKind};
 pub use grammar::names::{kebab, kinds_of_messages};
 pub use grammar::{TEXT_MAX, VERSION, parse, whole_line};
 pub use lex::{time_of, unquoted};

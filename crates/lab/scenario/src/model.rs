@@ -12,7 +12,7 @@ mod steps;
 mod telling;
 
 pub use conditions::{Condition, End};
-pub use facts::{Amount, ClientFact, ClusterFact, EntryOf, NodeFact, Pattern, Says};
+pub use facts::{Amount, ClientFact, ClusterFact, EntryContent, EntryOf, NodeFact, Pattern};
 pub use nodes::{Group, Names, NodeName, Pick, Pool, Who};
 pub(crate) use nodes::{IT, RIGHT, WRONG};
 pub use orders::{Handling, Link, Order, Place, Which};

@@ -18,7 +18,9 @@ use recraft_history::Moment;
 use recraft_history::measure::Meter;
 use recraft_i18n::NodeNames;
 use recraft_i18n::t;
-use recraft_lesson::{self as lesson, Grouped, Kind, Layout, Link, Marks, Phrase, YourMove, read_links};
+use recraft_lesson::{
+    self as lesson, Grouped, Layout, Link, Phrase, SymbolKind, VisibleSymbols, YourMove, read_links,
+};
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::command::{Command, CommandError, TimedCommand};
@@ -150,7 +152,7 @@ pub struct Report {
     pub measured: Option<Measured>,
     /// The layout of the stage, unless a caption names another one.
     pub layout: Layout,
-    pub marks: Marks,
+    pub marks: VisibleSymbols,
 }
 
 impl Report {
@@ -292,7 +294,11 @@ impl<'a> Player<'a> {
             told,
             names,
             layout: scenario.layout,
-            marks: if scenario.shows_only_named { Marks::Named(scenario.kept.clone()) } else { Marks::All },
+            marks: if scenario.shows_only_named {
+                VisibleSymbols::Named(scenario.kept.clone())
+            } else {
+                VisibleSymbols::All
+            },
             measured: None,
         }
     }
@@ -377,7 +383,7 @@ impl<'a> Player<'a> {
     fn say(&mut self, line: usize, caption: &'a Caption) -> Result<(), String> {
         let mut showing = self.targets(&caption.showing)?;
         // Even a picture with all marks has large terms and the quorum only if its caption asks for them.
-        for kind in [Kind::Terms, Kind::Quorum] {
+        for kind in [SymbolKind::Terms, SymbolKind::Quorum] {
             if self.scenario.kept.contains(&kind) {
                 showing.push(lesson::Shown::Kind(kind));
             }

@@ -9,7 +9,7 @@ use recraft_lesson::Cue;
 use recraft_scene::compose::frame;
 use recraft_scene::geometry::{Point, Rect};
 use recraft_scene::motion::Motion;
-use recraft_scene::paint::{Brush, Face, Layer, Stroke, paint_layer};
+use recraft_scene::paint::{Brush, Font, Layer, Stroke, paint_layer};
 use recraft_scene::palette::Ink;
 use recraft_scene::scene::Scene;
 use recraft_scene::view::{BoardView, View};
@@ -53,7 +53,7 @@ impl Brush for Counter {
     fn blocks(&mut self, rects: &mut dyn Iterator<Item = Rect>, _: Ink, _: f32) {
         self.paths += rects.count() as u64;
     }
-    fn text(&mut self, text: &str, _: Point, _: Face) {
+    fn text(&mut self, text: &str, _: Point, _: Font) {
         self.words += black_box(text.len() as u64).min(1);
     }
 }

@@ -22,7 +22,7 @@ use crate::palette::{Ink, Tone, step_of_term};
 use crate::proposal::Proposal;
 
 #[derive(Clone, Debug)]
-pub struct Facts<'a> {
+pub struct SceneFacts<'a> {
     truth: truth::Facts<'a>,
     /// The kinship of all clusters, including those that have ended.
     pub kin: Table<ClusterId, Kin>,
@@ -34,7 +34,7 @@ pub struct Facts<'a> {
     pub(crate) has_only_terms: bool,
 }
 
-impl<'a> Deref for Facts<'a> {
+impl<'a> Deref for SceneFacts<'a> {
     type Target = truth::Facts<'a>;
 
     fn deref(&self) -> &Self::Target {
@@ -42,7 +42,7 @@ impl<'a> Deref for Facts<'a> {
     }
 }
 
-impl<'a> Facts<'a> {
+impl<'a> SceneFacts<'a> {
     /// The facts about the present state of the world.
     #[must_use]
     pub fn of(world: &'a World) -> Self {

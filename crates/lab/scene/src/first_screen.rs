@@ -1,6 +1,6 @@
 //! The picture of the first screen. The page draws it, and the build draws the picture that stands there while the page loads.
 
-use recraft_lesson::{Cue, Kind, Kinds};
+use recraft_lesson::{Cue, SymbolKind, SymbolKinds};
 
 use crate::view::{Covered, Labels, View};
 
@@ -11,7 +11,7 @@ pub const STAGES: [(&str, (f32, f32)); 2] = [("first-wide", (700.0, 640.0)), ("f
 /// Only the marks that need no explanation.
 #[must_use]
 pub fn cue() -> Cue {
-    let shown = Kinds::NONE.with(Kind::Messages).with(Kind::Followers);
+    let shown = SymbolKinds::NONE.with(SymbolKind::Messages).with(SymbolKind::Followers);
     Cue { shown, used: shown, is_sparing: true, ..Cue::default() }
 }
 

@@ -4,7 +4,7 @@ use recraft_protocol::types::{ClusterId, NodeId};
 
 use crate::geometry::{Point, Rect, pt};
 use crate::hand::nearest;
-use crate::scene::{Face, Fare, Link, Mark, Scene};
+use crate::scene::{Face, FlightState, Link, Mark, Scene};
 use crate::view::Target;
 
 /// Every item can be pressed within at least this radius, so that fingers can hit it (44 pixels in diameter).
@@ -40,7 +40,7 @@ fn find(scene: &Scene, p: Point, catch: f32) -> Option<Target> {
     };
     let on_disc =
         scene.nodes().find(|node| node.at.distance(p) < 0.7 * node.radius).map(|node| Target::Node(node.id));
-    let signs = scene.flights().filter(|flight| matches!(flight.fare, Fare::Flying));
+    let signs = scene.flights().filter(|flight| matches!(flight.fare, FlightState::Flying));
     let signs = signs.map(|flight| (flight.id, flight.at, flight.size.max(catch)));
     let specks = scene.specks().map(|speck| (speck.id, speck.at, catch));
     let mut flights = signs.chain(specks).map(|(id, at, reach)| (Target::Flight(id), at.distance(p), reach));

@@ -4,7 +4,7 @@ use recraft_explain::doing::Joint;
 use recraft_explain::facts::Facts;
 use recraft_i18n::t;
 use recraft_i18n::wide::columns;
-use recraft_lesson::{self as lesson, Kind, Phrase, Piece, Shown};
+use recraft_lesson::{self as lesson, Phrase, Piece, Shown, SymbolKind};
 use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::ClusterId;
@@ -23,7 +23,7 @@ pub fn stays_whole(words: &str) -> bool {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum NameLook {
     /// A cluster, or a running node of it.
     Hue(u16),
     /// The node that the reader is.
@@ -42,7 +42,7 @@ pub enum Look {
     Mark,
 }
 
-impl Look {
+impl NameLook {
     /// How these words look, which name this thing.
     #[must_use]
     pub fn of(text: &str, shown: Shown, world: &World) -> Self {
@@ -51,8 +51,8 @@ impl Look {
             Shown::Cluster(cluster) => Self::of_cluster(cluster, world),
             Shown::Client(_) => Self::Grey,
             Shown::Sign(_) => Self::Cell,
-            Shown::Kind(Kind::Votes) if text == t!("AND") => Self::And,
-            Shown::Kind(Kind::Votes) if lacks_votes(world) => Self::Lacking,
+            Shown::Kind(SymbolKind::Votes) if text == t!("AND") => Self::And,
+            Shown::Kind(SymbolKind::Votes) if lacks_votes(world) => Self::Lacking,
             Shown::Index(_) | Shown::Kind(_) | Shown::Layout(_) | Shown::Grouped(_) => Self::Mark,
         }
     }

@@ -9,18 +9,18 @@ use crate::face::CellFace;
 use crate::geometry::{Bow, Point, Rect, pt};
 use crate::palette::{Ink, Theme, Tone};
 use crate::scene::{
-    Ballot, BallotForm, Ballots, Bridge, Cell, ClientMark, Cut, Face, Fare, FlightMark, Hull, Keys, Link,
-    LinkKind, Look, Mark, NodeMark, Pip, Pips, Scene, Seam, Strip, Tray, Voice,
+    Ballot, BallotForm, Ballots, Bridge, Cell, ClientMark, Cut, EntryState, Face, FlightMark, FlightState,
+    Hull, Keys, Link, LinkKind, Mark, NodeMark, Pip, Pips, Scene, Seam, Strip, Tray, Voice,
 };
 use crate::scene::{BoardCell, BoardMark, CellKind, CellTerms, HarmMark, Island, Loss, RowMark, Words};
 use crate::thing::{Presence, Thing};
 use recraft_explain::glyph::Glyph;
-use recraft_explain::words::legend::Mark as Sign;
+use recraft_explain::words::legend::LegendSymbol;
 use recraft_sim::requests::Requests;
 
 /// The picture of a mark, in a square of `size` pixels. It uses the colour of a cluster with this hue.
 #[must_use]
-pub(crate) fn sample(sign: Sign, hue: u16, theme: Theme, size: f32) -> Scene {
+pub(crate) fn sample(sign: LegendSymbol, hue: u16, theme: Theme, size: f32) -> Scene {
     let sampler = Sampler { hue, size };
     Scene {
         width: size,
@@ -38,48 +38,54 @@ struct Sampler {
 }
 
 impl Sampler {
-    fn marks(&self, sign: Sign) -> Vec<Mark> {
+    fn marks(&self, sign: LegendSymbol) -> Vec<Mark> {
         let follower = self.node(Face::Follower);
         let hull = self.hull();
         let mark = match sign {
-            Sign::Follower => Mark::Node(follower),
-            Sign::Leader => Mark::Node(self.node(Face::Leader { crowned: 1.0, term: Some(2) })),
-            Sign::Candidate => Mark::Node(self.node(Face::Candidate)),
-            Sign::PreCandidate => Mark::Node(self.node(Face::PreCandidate)),
-            Sign::Learner => Mark::Node(NodeMark { is_learner: true, ..follower }),
-            Sign::Down => Mark::Node(self.node(Face::Down)),
-            Sign::Paused => Mark::Node(NodeMark { paused: true, ..follower }),
-            Sign::Spare => Mark::Node(self.node(Face::Spare)),
-            Sign::ElectionRing | Sign::Badge => Mark::Node(NodeMark { ring: Some(0.6), ..follower }),
-            Sign::Data => {
+            LegendSymbol::Follower => Mark::Node(follower),
+            LegendSymbol::Leader => Mark::Node(self.node(Face::Leader { crowned: 1.0, term: Some(2) })),
+            LegendSymbol::Candidate => Mark::Node(self.node(Face::Candidate)),
+            LegendSymbol::PreCandidate => Mark::Node(self.node(Face::PreCandidate)),
+            LegendSymbol::Learner => Mark::Node(NodeMark { is_learner: true, ..follower }),
+            LegendSymbol::Down => Mark::Node(self.node(Face::Down)),
+            LegendSymbol::Paused => Mark::Node(NodeMark { paused: true, ..follower }),
+            LegendSymbol::Spare => Mark::Node(self.node(Face::Spare)),
+            LegendSymbol::ElectionRing | LegendSymbol::Badge => {
+                Mark::Node(NodeMark { ring: Some(0.6), ..follower })
+            }
+            LegendSymbol::Data => {
                 let apple = Thing::new(&Requests::default(), "apple", "red", Presence::Kept);
                 Mark::Node(NodeMark { below: String::new(), things: vec![apple], ..follower })
             }
-            Sign::Selected => Mark::Node(NodeMark { selected: true, ..follower }),
-            Sign::Violated => Mark::Node(NodeMark { alarmed: true, ..follower }),
-            Sign::Parts => {
+            LegendSymbol::Selected => Mark::Node(NodeMark { selected: true, ..follower }),
+            LegendSymbol::Violated => Mark::Node(NodeMark { alarmed: true, ..follower }),
+            LegendSymbol::Parts => {
                 Mark::Node(NodeMark { parts: vec![(self.hue, true), (self.hue + 60, false)], ..follower })
             }
-            Sign::Pulling => Mark::Node(NodeMark { pulling: true, ..follower }),
-            Sign::Band | Sign::Uncommitted | Sign::Outvoted => self.cells(Look::Open, sign),
-            Sign::Committed | Sign::ConfigCell | Sign::Boundary => self.cells(Look::Committed, sign),
-            Sign::Missing => self.cells(Look::Missing, sign),
-            Sign::Joint => self.joint(),
-            Sign::Ballots => self.ballots(),
-            Sign::Believed | Sign::Fold => return self.board(sign),
-            Sign::LostEntry | Sign::Survivor => return self.harm(sign),
-            Sign::Follows => self.link(LinkKind::Follows),
-            Sign::Keys => return self.keys(),
-            Sign::Bridge => self.bridge(),
-            Sign::Severed => self.link(LinkKind::Severed),
-            Sign::WorkingLink => self.link(LinkKind::Working),
-            Sign::Island => return self.island(),
-            Sign::Hull => Mark::Hull(hull),
-            Sign::Proposed => return vec![Mark::Hull(hull), self.seam()],
-            Sign::Pips => self.pips(),
-            Sign::Cut => return vec![Mark::Hull(hull), self.cut()],
-            Sign::Lost => self.flight(Glyph::Ack, Fare::Broken(0.7)),
-            Sign::Client => Mark::Client(ClientMark {
+            LegendSymbol::Pulling => Mark::Node(NodeMark { pulling: true, ..follower }),
+            LegendSymbol::Band | LegendSymbol::Uncommitted | LegendSymbol::Outvoted => {
+                self.cells(EntryState::Open, sign)
+            }
+            LegendSymbol::Committed | LegendSymbol::ConfigCell | LegendSymbol::Boundary => {
+                self.cells(EntryState::Committed, sign)
+            }
+            LegendSymbol::Missing => self.cells(EntryState::Missing, sign),
+            LegendSymbol::Joint => self.joint(),
+            LegendSymbol::Ballots => self.ballots(),
+            LegendSymbol::Believed | LegendSymbol::Fold => return self.board(sign),
+            LegendSymbol::LostEntry | LegendSymbol::Survivor => return self.harm(sign),
+            LegendSymbol::Follows => self.link(LinkKind::Follows),
+            LegendSymbol::Keys => return self.keys(),
+            LegendSymbol::Bridge => self.bridge(),
+            LegendSymbol::Severed => self.link(LinkKind::Severed),
+            LegendSymbol::WorkingLink => self.link(LinkKind::Working),
+            LegendSymbol::Island => return self.island(),
+            LegendSymbol::Hull => Mark::Hull(hull),
+            LegendSymbol::Proposed => return vec![Mark::Hull(hull), self.seam()],
+            LegendSymbol::Pips => self.pips(),
+            LegendSymbol::Cut => return vec![Mark::Hull(hull), self.cut()],
+            LegendSymbol::Lost => self.flight(Glyph::Ack, FlightState::Broken(0.7)),
+            LegendSymbol::Client => Mark::Client(ClientMark {
                 is_large: false,
                 id: ClientId(1),
                 at: self.centre(),
@@ -95,7 +101,7 @@ impl Sampler {
                 selected: false,
                 hovered: false,
             }),
-            Sign::Message(glyph) => self.flight(glyph, Fare::Flying),
+            LegendSymbol::Message(glyph) => self.flight(glyph, FlightState::Flying),
         };
         vec![mark]
     }
@@ -134,19 +140,19 @@ impl Sampler {
         }
     }
 
-    fn cells(&self, look: Look, sign: Sign) -> Mark {
+    fn cells(&self, look: EntryState, sign: LegendSymbol) -> Mark {
         let side = self.size * 0.3;
         let cell = |place: u64| Cell {
             index: place,
             x: self.size * (0.12 + 0.4 * place as f32),
             w: side,
-            look: if place == 0 && sign != Sign::Band { Look::Committed } else { look },
+            look: if place == 0 && sign != LegendSymbol::Band { EntryState::Committed } else { look },
             ink: Ink::cluster(self.hue, 0, Tone::Solid),
             term: None,
-            boundary: sign == Sign::Boundary && place == 0,
-            face: (sign == Sign::ConfigCell && place == 1).then_some(CellFace::Letter('J')),
+            boundary: sign == LegendSymbol::Boundary && place == 0,
+            face: (sign == LegendSymbol::ConfigCell && place == 1).then_some(CellFace::Letter('J')),
             is_foreign: false,
-            is_outvoted: sign == Sign::Outvoted && place == 1,
+            is_outvoted: sign == LegendSymbol::Outvoted && place == 1,
         };
         Mark::Strip(Strip {
             node: NodeId(1),
@@ -154,16 +160,16 @@ impl Sampler {
             h: side,
             cells: vec![cell(0), cell(1)],
             terms: CellTerms::Hidden,
-            band: matches!(sign, Sign::Band | Sign::Outvoted)
+            band: matches!(sign, LegendSymbol::Band | LegendSymbol::Outvoted)
                 .then_some((1, Ink::cluster(self.hue, 0, Tone::Solid))),
         })
     }
 
-    fn board(&self, sign: Sign) -> Vec<Mark> {
+    fn board(&self, sign: LegendSymbol) -> Vec<Mark> {
         let size = self.size;
         let ink = Ink::cluster(self.hue, 0, Tone::Solid);
         let frame = |x: f32, w: f32| Rect::new(x * size, 0.28 * size, w * size, 0.4 * size);
-        let cells = if sign == Sign::Fold {
+        let cells = if sign == LegendSymbol::Fold {
             let frame = frame(0.08, 0.84);
             let notes = vec![Words::new("…", frame.centre(), 0.3 * size, Ink::Text)];
             vec![BoardCell { notes, ..BoardCell::new(CellKind::Fold { unfolds: 9 }, frame, ink) }]
@@ -179,17 +185,17 @@ impl Sampler {
             cells,
             is_long: false,
             steps_back: false,
-            next: (sign == Sign::Believed).then_some(0.74 * size),
-            matched: (sign == Sign::Believed).then_some((0.08 * size, 0.44 * size)),
+            next: (sign == LegendSymbol::Believed).then_some(0.74 * size),
+            matched: (sign == LegendSymbol::Believed).then_some((0.08 * size, 0.44 * size)),
             votes: None,
         };
         vec![Mark::Board(BoardMark::Row(row))]
     }
 
-    fn harm(&self, sign: Sign) -> Vec<Mark> {
+    fn harm(&self, sign: LegendSymbol) -> Vec<Mark> {
         let frame = Rect::square(self.centre(), 0.46 * self.size);
         let face = CellFace::Value("x=2".into());
-        let loss = (sign == Sign::LostEntry).then(|| Loss::within(frame, &face, 0.2 * self.size));
+        let loss = (sign == LegendSymbol::LostEntry).then(|| Loss::within(frame, &face, 0.2 * self.size));
         let frame = if loss.is_some() { frame } else { frame.grown(-0.16 * self.size) };
         vec![Mark::Harm(HarmMark { node: NodeId(1), index: 1, frame, loss })]
     }
@@ -320,7 +326,7 @@ impl Sampler {
         Mark::Pips(Pips { cluster: ClusterId(1), pips, bars: vec![at(1.5)], radius })
     }
 
-    fn flight(&self, glyph: Glyph, fare: Fare) -> Mark {
+    fn flight(&self, glyph: Glyph, fare: FlightState) -> Mark {
         let at = self.centre();
         let path = Bow::between(pt(0.0, at.y), pt(self.size, at.y), 0.0, 0.0, 0.0);
         let carries = matches!(glyph, Glyph::Append | Glyph::PulledLog);

@@ -231,7 +231,7 @@ impl Link {
 
 /// The state of an entry in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum EntryState {
     /// The node knows that it is committed. The cell is filled.
     Committed,
     /// The node does not know this. The cell has only an outline.
@@ -269,7 +269,7 @@ pub struct Cell {
     /// At the ends of a log, a cell can be narrower.
     pub w: f32,
     /// The state of its entry.
-    pub look: Look,
+    pub look: EntryState,
     pub ink: Ink,
     /// The term of its entry, if it is known.
     pub term: Option<Term>,
@@ -452,7 +452,7 @@ pub enum Obstacle {
 
 /// Whether a message is still in flight.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Fare {
+pub enum FlightState {
     Flying,
     /// The message is lost. The number is its opacity, from 1 to 0.
     Broken(f32),
@@ -487,7 +487,7 @@ pub struct FlightMark {
     pub label_at: Point,
     /// Whether the label names a configuration change. Such labels are always important.
     pub news: bool,
-    pub fare: Fare,
+    pub fare: FlightState,
     /// What else is at its place.
     pub obstacle: Option<Obstacle>,
     /// Whether an arrow shows its whole way.

@@ -1,7 +1,7 @@
 //! The one way from a step of a lesson to its picture. The page, films, strips, animations and stills all use it, so they agree on
 //! what a step shows and hides. What the page saves or records starts from its own view.
 
-use recraft_lesson::{Beat, Cue, Layout, Lesson, MoveCue, Press, Says, Spot};
+use recraft_lesson::{Beat, BeatText, Cue, Layout, Lesson, MoveCue, Press, Spot};
 use recraft_sim::world::World;
 
 use crate::compose::frame;
@@ -42,7 +42,7 @@ impl Staging {
             terms: script.shows_terms_at(index),
             presses: beat.map_or_default(Beat::presses).to_vec(),
             has_text: true,
-            is_question: beat.is_some_and(|beat| matches!(beat.says, Says::Question { .. })),
+            is_question: beat.is_some_and(|beat| matches!(beat.says, BeatText::Question { .. })),
             ..Self::of_lesson(lesson)
         }
     }

@@ -2,11 +2,11 @@
 
 use std::fmt::Write as _;
 
-use recraft_explain::words::legend::Mark as Sign;
+use recraft_explain::words::legend::LegendSymbol;
 use recraft_i18n::xml::{escape, svg_language};
 
 use crate::geometry::Point;
-use crate::paint::{Brush, Dash, Face, Stroke, paint};
+use crate::paint::{Brush, Dash, Font, Stroke, paint};
 use crate::palette::{Ink, Theme, rgb};
 use crate::sample::sample;
 use crate::scene::{Align, Scene};
@@ -59,7 +59,7 @@ fn marks(scene: &Scene) -> String {
 
 /// A mark of the legend as an SVG document of this size, without a background.
 #[must_use]
-pub fn legend_mark(mark: Sign, hue: u16, theme: Theme, size: f32) -> String {
+pub fn legend_mark(mark: LegendSymbol, hue: u16, theme: Theme, size: f32) -> String {
     document(size, size, &marks(&sample(mark, hue, theme, size)))
 }
 
@@ -169,7 +169,7 @@ impl Brush for SvgBrush {
         );
     }
 
-    fn text(&mut self, text: &str, at: Point, face: Face) {
+    fn text(&mut self, text: &str, at: Point, face: Font) {
         let anchor = match face.align {
             Align::Start => "start",
             Align::Middle => "middle",

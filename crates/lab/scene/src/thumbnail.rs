@@ -1,6 +1,6 @@
 //! A small picture by which a reader recognises a scenario: its clusters, nodes, cuts and harm, without the small print.
 
-use recraft_lesson::{Cue, Kinds, Lesson};
+use recraft_lesson::{Cue, Lesson, SymbolKinds};
 
 use crate::palette::Theme;
 use crate::scene::{Mark, Scene};
@@ -14,7 +14,7 @@ pub const SIZE: (f32, f32) = (440.0, 200.0);
 #[must_use]
 pub fn thumbnail(lesson: &Lesson, index: usize, theme: Theme) -> Scene {
     let staging = Staging {
-        cue: Cue { shown: Kinds::NONE, used: Kinds::NONE, is_sparing: true, ..Cue::default() },
+        cue: Cue { shown: SymbolKinds::NONE, used: SymbolKinds::NONE, is_sparing: true, ..Cue::default() },
         layout: lesson.script.layout_at(index),
         has_text: true,
         // Then no note about a rule takes room from the nodes.

@@ -1,13 +1,13 @@
 //! The protocol's extensions as switches: each one offers a few values.
 
-use recraft_explain::words::Kind;
+use recraft_explain::words::SentenceKind;
 use recraft_i18n::t;
 use recraft_protocol::settings::{Extensions, MembershipScheme, Reads};
 
 /// An extension of Raft that you can switch on.
 pub struct Extension {
     /// The group in which it is shown.
-    pub subject: Kind,
+    pub subject: SentenceKind,
     pub title: &'static str,
     pub meaning: &'static str,
     /// The values that the page offers: their names, and all extensions with this value. An extension with two
@@ -41,7 +41,7 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
     let reads = |reads| Extensions { reads, ..now };
     [
         Extension {
-            subject: Kind::Election,
+            subject: SentenceKind::Election,
             title: t!("Pre-Vote"),
             meaning: t!(
                 "Before a node starts an election, it asks whether it could win. So a node that was cut off does not raise the term for nothing."
@@ -49,7 +49,7 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
             choices: switch(&|pre_vote| Extensions { pre_vote, ..now }),
         },
         Extension {
-            subject: Kind::Election,
+            subject: SentenceKind::Election,
             title: t!("CheckQuorum"),
             meaning: t!(
                 "A leader that does not hear from a quorum steps down. A node that has just heard from a leader does not vote for another node."
@@ -57,7 +57,7 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
             choices: switch(&|check_quorum| Extensions { check_quorum, ..now }),
         },
         Extension {
-            subject: Kind::Election,
+            subject: SentenceKind::Election,
             title: t!("Leadership transfer"),
             meaning: t!(
                 "A leader can transfer leadership to a member whose log is complete. To do this, select a node."
@@ -65,7 +65,7 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
             choices: switch(&|transfer| Extensions { transfer, ..now }),
         },
         Extension {
-            subject: Kind::Log,
+            subject: SentenceKind::Log,
             title: t!("Fast log backtracking"),
             meaning: t!(
                 "A follower whose log differs reports where the conflicting term starts. So the leader goes back one term at a time, not one entry at a time."
@@ -73,7 +73,7 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
             choices: switch(&|fast_backup| Extensions { fast_backup, ..now }),
         },
         Extension {
-            subject: Kind::Log,
+            subject: SentenceKind::Log,
             title: t!("Pipelining"),
             meaning: t!(
                 "How many messages with entries a leader sends to a follower without waiting for a response."
@@ -81,7 +81,7 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
             choices: vec![("1", window(1)), ("2", window(2)), ("4", window(4)), ("8", window(8))],
         },
         Extension {
-            subject: Kind::Log,
+            subject: SentenceKind::Log,
             title: t!("Entries per message"),
             meaning: t!("How many entries one message can carry."),
             choices: vec![
@@ -92,7 +92,7 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
             ],
         },
         Extension {
-            subject: Kind::Log,
+            subject: SentenceKind::Log,
             title: t!("Log compaction"),
             meaning: t!(
                 "When the log has this many applied entries, a snapshot replaces them. A node that still needs them receives the snapshot instead."
@@ -105,7 +105,7 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
             ],
         },
         Extension {
-            subject: Kind::Log,
+            subject: SentenceKind::Log,
             title: t!("Snapshot chunks"),
             meaning: t!("How many items of a snapshot one message can carry."),
             choices: vec![
@@ -116,13 +116,13 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
             ],
         },
         Extension {
-            subject: Kind::Config,
+            subject: SentenceKind::Config,
             title: t!("Learners"),
             meaning: t!("Nodes that receive the log but cannot vote. To add some, select a cluster."),
             choices: switch(&|learners| Extensions { learners, ..now }),
         },
         Extension {
-            subject: Kind::Config,
+            subject: SentenceKind::Config,
             title: t!("Membership changes"),
             meaning: t!(
                 "ReCraft changes any number of nodes at once, with a larger quorum in between. Raft changes one node at a time, or uses joint consensus with two majorities."
@@ -132,13 +132,13 @@ pub fn extensions(now: Extensions) -> [Extension; 12] {
                 .into(),
         },
         Extension {
-            subject: Kind::Client,
+            subject: SentenceKind::Client,
             title: t!("Client sessions"),
             meaning: t!("If a client sends a command again, the command still takes effect only once."),
             choices: switch(&|sessions| Extensions { sessions, ..now }),
         },
         Extension {
-            subject: Kind::Client,
+            subject: SentenceKind::Client,
             title: t!("Reads"),
             meaning: t!(
                 "A read goes through the log like a write. Or the leader answers directly, if it has confirmed that it is still the leader (ReadIndex) or has a lease."

@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use recraft_explain::words::{Importance, Kind, Sentence, routine_kind, sentence};
+use recraft_explain::words::{Importance, Sentence, SentenceKind, routine_kind, sentence};
 use recraft_i18n::NodeNames;
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::table::SmallSet;
@@ -13,9 +13,9 @@ use recraft_sim::event::{Event, What};
 
 /// An event with its sentence.
 #[derive(Clone, Debug)]
-pub struct Line {
+pub struct FeedLine {
     pub event: Event,
-    pub kind: Kind,
+    pub kind: SentenceKind,
     pub importance: Importance,
     /// A large cluster under load has hundreds of routine events in each frame, and few of them are ever shown. So their
     /// sentences are written when they are first read.
@@ -23,15 +23,15 @@ pub struct Line {
     names: Rc<NodeNames>,
 }
 
-impl PartialEq for Line {
+impl PartialEq for FeedLine {
     fn eq(&self, other: &Self) -> bool {
         self.event == other.event && self.sentence() == other.sentence()
     }
 }
 
-impl Eq for Line {}
+impl Eq for FeedLine {}
 
-impl Line {
+impl FeedLine {
     pub fn of(event: &Event, names: &NodeNames) -> Self {
         Self::with_shared_names(event, Rc::new(names.clone()))
     }
@@ -79,9 +79,9 @@ impl Line {
 /// The latest events.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Feed {
-    pub lines: Rc<Vec<Rc<Line>>>,
+    pub lines: Rc<Vec<Rc<FeedLine>>>,
     /// The kinds of events that have happened.
-    pub kinds: SmallSet<Kind>,
+    pub kinds: SmallSet<SentenceKind>,
     /// Whether the list belongs to another moment and must be built again.
     pub forgotten: bool,
 }
@@ -117,7 +117,7 @@ impl Feed {
         let lines = Rc::make_mut(&mut self.lines);
         let names = Rc::new(names.clone());
         for event in events {
-            let line = Rc::new(Line::with_shared_names(event, names.clone()));
+            let line = Rc::new(FeedLine::with_shared_names(event, names.clone()));
             self.kinds.insert(line.kind);
             lines.push(line);
         }
@@ -133,7 +133,7 @@ impl Feed {
 }
 
 /// Deletes the oldest lines until at most `steps` important events and `others` other events are left.
-fn shorten(lines: &mut Vec<Rc<Line>>, steps: usize, others: usize) {
+fn shorten(lines: &mut Vec<Rc<FeedLine>>, steps: usize, others: usize) {
     let all_steps = lines.iter().filter(|line| line.is_major()).count();
     let mut surplus = [all_steps.saturating_sub(steps), (lines.len() - all_steps).saturating_sub(others)];
     lines.retain(|line| {
@@ -153,9 +153,9 @@ mod tests {
 
     use super::*;
 
-    fn line(seq: u64, importance: Importance) -> Rc<Line> {
+    fn line(seq: u64, importance: Importance) -> Rc<FeedLine> {
         let what = What::Crashed { node: NodeId(1) };
-        let mut line = Line::of(
+        let mut line = FeedLine::of(
             &Event {
                 seq,
                 at_us: seq,
@@ -176,7 +176,7 @@ mod tests {
         world.run_until(1_000_000);
         let mut unwritten = 0;
         for event in world.events() {
-            let line = Line::of(event, NUMBERS);
+            let line = FeedLine::of(event, NUMBERS);
             unwritten += usize::from(line.sentence.get().is_none());
             assert_eq!(line.first_node(), sentence(event, NUMBERS).nodes.first().copied());
             assert_eq!(line.sentence(), &sentence(event, NUMBERS));
@@ -189,7 +189,7 @@ mod tests {
     fn minor_events_do_not_push_out_important_events() {
         let importance =
             |seq: u64| if seq.is_multiple_of(10) { Importance::Major } else { Importance::Minor };
-        let mut lines: Vec<Rc<Line>> = (0..100).map(|seq| line(seq, importance(seq))).collect();
+        let mut lines: Vec<Rc<FeedLine>> = (0..100).map(|seq| line(seq, importance(seq))).collect();
         shorten(&mut lines, 5, 7);
         let left: Vec<u64> = lines.iter().map(|line| line.event.seq).collect();
         assert_eq!(left, [50, 60, 70, 80, 90, 93, 94, 95, 96, 97, 98, 99]);

@@ -4,7 +4,7 @@
 //! broken when time continues. So once nothing moves any more, everything is released. This release is a
 //! normal command of the run, so undo, links and files include it.
 
-use recraft_history::{Kinds, StopReason};
+use recraft_history::{MarkKinds, StopReason};
 use recraft_sim::command::Command;
 
 use super::{ReaderState, Session};
@@ -57,7 +57,7 @@ impl Session {
 
     /// Lets time pass up to `us`, as [`History::play`](recraft_history::History::play) does. After a
     /// scenario has ended on hold, also releases everything.
-    pub(crate) fn pass(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> StopReason {
+    pub(crate) fn pass(&mut self, us: u64, happenings_max: u64, stop: MarkKinds) -> StopReason {
         loop {
             self.release_after_the_end();
             let now_us = self.world().now_us();

@@ -3,7 +3,7 @@
 
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::palette::Theme;
-use recraft_scene::spacetime::{Annotations, Cone, Diagram, Focus, Look, Verdict};
+use recraft_scene::spacetime::{Annotations, Cone, Diagram, DiagramSettings, Focus, Verdict};
 use recraft_sim::event::{Event, What};
 use recraft_sim::flight::Endpoint;
 use recraft_sim::traffic::Sent;
@@ -171,7 +171,7 @@ impl Session {
         let selection = self.selected.item;
         self.record.lives.take(world);
         let cone = selection.and_then(|it| focus(it, world)).map(|focus| Cone::of(focus, world.traffic()));
-        let look = Look {
+        let look = DiagramSettings {
             width,
             height,
             theme,

@@ -1,6 +1,6 @@
 //! What the reader is doing. The state is computed from the session and never stored, so it cannot be out of date.
 
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 
 use super::{Session, YouCard};
 
@@ -139,9 +139,9 @@ impl Session {
             return ReaderState::Playing;
         }
         match beat.says {
-            Says::Caption { .. } => ReaderState::Caption,
-            Says::Question { .. } => ReaderState::Question,
-            Says::Answer { .. } => ReaderState::Answer,
+            BeatText::Caption { .. } => ReaderState::Caption,
+            BeatText::Question { .. } => ReaderState::Question,
+            BeatText::Answer { .. } => ReaderState::Answer,
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use recraft_explain::pace::pace;
 use recraft_explain::words::{Importance, sentence};
-use recraft_history::{Kinds, Moment, Stop, StopReason};
+use recraft_history::{MarkKinds, Moment, Stop, StopReason};
 use recraft_i18n::{NodeNames, t};
 
 use super::Session;
@@ -48,7 +48,8 @@ impl Session {
         // A glide has no limit and no stop, because it must arrive at its end.
         let is_playing = self.playback.is_playing();
         let happenings = if is_playing { HAPPENINGS_A_FRAME } else { u64::MAX };
-        let stop = if is_playing && self.playback.auto.is_some() { Kinds::ELECTIONS } else { Kinds::NONE };
+        let stop =
+            if is_playing && self.playback.auto.is_some() { MarkKinds::ELECTIONS } else { MarkKinds::NONE };
         match self.pass(then_us, happenings, stop) {
             StopReason::MarkReached => self.playback.rest(),
             StopReason::Full => self.stop_full(),
@@ -117,7 +118,7 @@ impl Session {
         if let Some(to_us) = self.playback.glides_to() {
             match self.next_beat().filter(|beat| beat.at_us <= to_us) {
                 Some(beat) => self.history.seek(beat),
-                None => _ = self.pass(to_us, u64::MAX, Kinds::NONE),
+                None => _ = self.pass(to_us, u64::MAX, MarkKinds::NONE),
             }
             self.catch_up_with_cursor();
         }
@@ -129,7 +130,7 @@ impl Session {
         let playing = self.playback.is_playing();
         if us > self.history.branch().head().at_us {
             self.travel(Travel::Head);
-            self.pass(us, u64::MAX, Kinds::NONE);
+            self.pass(us, u64::MAX, MarkKinds::NONE);
             self.catch_up_with_cursor();
         } else {
             self.travel(Travel::To(us));
@@ -241,7 +242,7 @@ impl Session {
             .active_nodes()
             .any(|node| self.world().can_commit(node.id()) && !node.has_committed_in_term());
         if next.is_none() && stop == Stop::NamedStep && self.has_pins() && awaits_commit {
-            next = self.history.next(Stop::At(Kinds::COMMITS));
+            next = self.history.next(Stop::At(MarkKinds::COMMITS));
         }
         match next {
             Some(to) if to <= self.history.branch().head() => self.history.seek(to),
@@ -258,13 +259,13 @@ fn nothing_before(stop: Stop, names: &NodeNames) -> String {
         Stop::ArrivalAt(node) => {
             t!("There is no earlier message to {node} in this run.", node = names.of(node))
         }
-        Stop::At(Kinds::ELECTIONS) => t!("There is no earlier election in this run.").to_owned(),
-        Stop::At(Kinds::COMMITS) => t!("There is no earlier commit in this run.").to_owned(),
-        Stop::At(Kinds::RECONFIGURATIONS) => {
+        Stop::At(MarkKinds::ELECTIONS) => t!("There is no earlier election in this run.").to_owned(),
+        Stop::At(MarkKinds::COMMITS) => t!("There is no earlier commit in this run.").to_owned(),
+        Stop::At(MarkKinds::RECONFIGURATIONS) => {
             t!("There is no earlier reconfiguration in this run.").to_owned()
         }
-        Stop::At(Kinds::COMMANDS) => t!("There is no earlier command or fault in this run.").to_owned(),
-        Stop::At(Kinds::VIOLATIONS) => t!("There is no earlier violation in this run.").to_owned(),
+        Stop::At(MarkKinds::COMMANDS) => t!("There is no earlier command or fault in this run.").to_owned(),
+        Stop::At(MarkKinds::VIOLATIONS) => t!("There is no earlier violation in this run.").to_owned(),
         Stop::NamedStep => t!("This is the beginning of the run.").to_owned(),
         Stop::Anything | Stop::At(_) => t!("There is no earlier event in this run.").to_owned(),
     }
@@ -278,19 +279,19 @@ fn nothing_after(stop: Stop, names: &NodeNames) -> String {
                 node = names.of(node)
             )
         }
-        Stop::At(Kinds::ELECTIONS) => {
+        Stop::At(MarkKinds::ELECTIONS) => {
             t!("There is no election in the next ten seconds unless you change something.").to_owned()
         }
-        Stop::At(Kinds::COMMITS) => {
+        Stop::At(MarkKinds::COMMITS) => {
             t!("There is no commit in the next ten seconds unless you change something.").to_owned()
         }
-        Stop::At(Kinds::RECONFIGURATIONS) => {
+        Stop::At(MarkKinds::RECONFIGURATIONS) => {
             t!("There is no reconfiguration in the next ten seconds unless you change something.").to_owned()
         }
-        Stop::At(Kinds::COMMANDS) => {
+        Stop::At(MarkKinds::COMMANDS) => {
             t!("There is no command or fault in the next ten seconds unless you change something.").to_owned()
         }
-        Stop::At(Kinds::VIOLATIONS) => {
+        Stop::At(MarkKinds::VIOLATIONS) => {
             t!("There is no violation in the next ten seconds unless you change something.").to_owned()
         }
         Stop::NamedStep => {

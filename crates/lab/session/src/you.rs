@@ -29,8 +29,8 @@
 use std::rc::Rc;
 
 use recraft_explain::harm::Told;
-use recraft_history::{BranchId, Kinds, Moment, StopReason};
-use recraft_lesson::{Beat, Says};
+use recraft_history::{BranchId, MarkKinds, Moment, StopReason};
+use recraft_lesson::{Beat, BeatText};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scenario::harm::{Finding, Harm};
 use recraft_scene::view::{self, Sees};
@@ -254,7 +254,7 @@ impl Session {
         let node = self.you()?;
         let shows_answer = match self.shown_choice() {
             Some(choice) => choice.harm().is_none(),
-            None => self.lesson().is_some_and(|card| matches!(card.says(), Some(Says::Answer { .. }))),
+            None => self.lesson().is_some_and(|card| matches!(card.says(), Some(BeatText::Answer { .. }))),
         };
         let sees = if self.sees_only_own_node() {
             Sees::OwnNode
@@ -486,7 +486,7 @@ impl Session {
     }
 
     /// Lets time pass as [`History::play`](recraft_history::History::play) does, but pauses before the user's next turn.
-    pub(crate) fn play_until_turn(&mut self, us: u64, happenings_max: u64, stop: Kinds) -> StopReason {
+    pub(crate) fn play_until_turn(&mut self, us: u64, happenings_max: u64, stop: MarkKinds) -> StopReason {
         let Some(node) = self.you.chosen else {
             // A level stops at its beats.
             return self.history.play(us, happenings_max, stop);

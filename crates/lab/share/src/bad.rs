@@ -10,7 +10,7 @@ use crate::{TEXT_MAX, VERSION};
 
 /// Why a link cannot be opened. The message says what is wrong, and then what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Bad {
+pub enum LinkError {
     /// It has more than [`TEXT_MAX`] characters, or unpacks to more than [`BODY_MAX`](crate::BODY_MAX) bytes.
     TooLong,
     /// The end is missing.
@@ -30,7 +30,7 @@ pub enum Bad {
     NoLibrary,
 }
 
-impl From<Unreadable> for Bad {
+impl From<Unreadable> for LinkError {
     fn from(unreadable: Unreadable) -> Self {
         match unreadable {
             Unreadable::Ends => Self::CutOff,
@@ -39,7 +39,7 @@ impl From<Unreadable> for Bad {
     }
 }
 
-impl fmt::Display for Bad {
+impl fmt::Display for LinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::TooLong => f.write_str(&t!(
@@ -89,4 +89,4 @@ fn reason(damage: &Unreadable) -> &'static str {
     }
 }
 
-impl std::error::Error for Bad {}
+impl std::error::Error for LinkError {}

@@ -126,7 +126,7 @@ codec_of_record!(SubmittedRun { run, at });
 
 /// Why a hand-in cannot be written or read. The message says what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Bad {
+pub enum HandInError {
     /// It would be longer than [`CODE_MAX`].
     TooLong,
     /// The end is missing.
@@ -136,7 +136,7 @@ pub enum Bad {
     Version(u8),
 }
 
-impl fmt::Display for Bad {
+impl fmt::Display for HandInError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::TooLong => f.write_str(&t!(
@@ -156,14 +156,14 @@ impl fmt::Display for Bad {
     }
 }
 
-impl std::error::Error for Bad {}
+impl std::error::Error for HandInError {}
 
 impl HandIn {
     /// Writes the code. Names and answers that are too long lose their end.
     ///
     /// # Errors
     /// If the code would be too long.
-    pub fn write(&self) -> Result<String, Bad> {
+    pub fn write(&self) -> Result<String, HandInError> {
         let mut short = self.clone();
         short.name = cut(&short.name, NAME_MAX);
         short.id = cut(&short.id, NAME_MAX);
@@ -182,14 +182,14 @@ impl HandIn {
         bytes.extend(checksum(&content));
         bytes.extend(content);
         let letters = Base64UrlUnpadded::encode_string(&bytes);
-        if letters.len() > CODE_MAX { Err(Bad::TooLong) } else { Ok(format!("{MARK}{letters}")) }
+        if letters.len() > CODE_MAX { Err(HandInError::TooLong) } else { Ok(format!("{MARK}{letters}")) }
     }
 
     /// The text of a file to hand in: the code, and what it is for people who open the file.
     ///
     /// # Errors
     /// If the code would be too long.
-    pub fn file(&self) -> Result<String, Bad> {
+    pub fn file(&self) -> Result<String, HandInError> {
         let code = self.write()?;
         let works: Vec<&str> = self.works.iter().map(|work| work.of.as_str()).collect();
         let title = t!("ReCraft Lab: work of {name}", name = cut(&self.name, NAME_MAX).replace('\n', " "));
@@ -204,7 +204,7 @@ fn cut(text: &str, most: usize) -> String {
 
 /// Reads all hand-ins in a text, in order. Anything around the codes is ignored.
 #[must_use]
-pub fn read(text: &str) -> Vec<Result<HandIn, Bad>> {
+pub fn read(text: &str) -> Vec<Result<HandIn, HandInError>> {
     let text = plain(text);
     text.split(MARK).skip(1).map(one).collect()
 }
@@ -227,34 +227,35 @@ fn plain(text: &str) -> String {
 }
 
 /// Reads the code at the beginning of a text.
-fn one(text: &str) -> Result<HandIn, Bad> {
+fn one(text: &str) -> Result<HandIn, HandInError> {
     let strange = |c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_';
     let letters = &text[..text.find(strange).unwrap_or(text.len())];
     // The first bytes say how long the code is.
-    let (head, _) = letters.split_at_checked(8).ok_or(Bad::CutOff)?;
-    let head = Base64UrlUnpadded::decode_vec(head).map_err(|_| Bad::Damaged)?;
+    let (head, _) = letters.split_at_checked(8).ok_or(HandInError::CutOff)?;
+    let head = Base64UrlUnpadded::decode_vec(head).map_err(|_| HandInError::Damaged)?;
     let version = head[0];
     if !(1..=VERSION).contains(&version) {
-        return Err(Bad::Version(version));
+        return Err(HandInError::Version(version));
     }
     let number = |bytes: &[u8]| Reader::new(bytes)?.number();
-    let length = number(&head[1..]).map_err(|_| Bad::Damaged)?;
-    let length = usize::try_from(length).ok().filter(|length| *length <= CODE_MAX).ok_or(Bad::Damaged)?;
+    let length = number(&head[1..]).map_err(|_| HandInError::Damaged)?;
+    let length =
+        usize::try_from(length).ok().filter(|length| *length <= CODE_MAX).ok_or(HandInError::Damaged)?;
     let mut before = Vec::new();
     write_number(length as u64, &mut before);
     let before = 1 + before.len() + 4;
-    let letters = letters.get(..((before + length) * 4).div_ceil(3)).ok_or(Bad::CutOff)?;
-    let bytes = Base64UrlUnpadded::decode_vec(letters).map_err(|_| Bad::Damaged)?;
+    let letters = letters.get(..((before + length) * 4).div_ceil(3)).ok_or(HandInError::CutOff)?;
+    let bytes = Base64UrlUnpadded::decode_vec(letters).map_err(|_| HandInError::Damaged)?;
     let (before, content) = bytes.split_at(before);
     if !before.ends_with(&checksum(content)) {
-        return Err(Bad::Damaged);
+        return Err(HandInError::Damaged);
     }
     let hand_in = match version {
         1 => earlier::read_version_1(content),
         2 | 3 => earlier::read_version_3(content),
         _ => codec::read(content),
     };
-    let mut hand_in: HandIn = hand_in.map_err(|_: Unreadable| Bad::Damaged)?;
+    let mut hand_in: HandIn = hand_in.map_err(|_: Unreadable| HandInError::Damaged)?;
     // A changed program can write longer names.
     hand_in.name = cut(&hand_in.name, NAME_MAX);
     hand_in.id = cut(&hand_in.id, NAME_MAX);
@@ -263,5 +264,5 @@ fn one(text: &str) -> Result<HandIn, Bad> {
         played.run.setup.check().is_ok() && last_us <= LASTS_US_MAX
     };
     let mut played = hand_in.works.iter().filter_map(|work| work.played.as_ref());
-    if played.all(is_possible) { Ok(hand_in) } else { Err(Bad::Damaged) }
+    if played.all(is_possible) { Ok(hand_in) } else { Err(HandInError::Damaged) }
 }

@@ -42,7 +42,7 @@
 //! # Input is not trusted
 //!
 //! The sizes of links and of their contents are limited ([`TEXT_MAX`], [`BODY_MAX`]). A link that cannot be
-//! read gives an error that says what to do ([`Bad`]). A link that can be read has a valid setup, but its run
+//! read gives an error that says what to do ([`LinkError`]). A link that can be read has a valid setup, but its run
 //! can take long. So play it in parts.
 
 mod bad;
@@ -56,7 +56,7 @@ mod shared;
 pub mod stored;
 pub mod text;
 
-pub use bad::Bad;
+pub use bad::LinkError;
 pub use shared::{Shared, TwoBranches};
 pub use text::Packing;
 

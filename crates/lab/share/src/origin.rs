@@ -11,7 +11,7 @@ use recraft_sim::presets::Preset;
 use recraft_sim::run::Run;
 use recraft_sim::setup::{Setup, UNRECORDED_EDITION};
 
-use crate::Bad;
+use crate::LinkError;
 use crate::library::LibraryRun;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,7 +83,7 @@ impl Origin {
     }
 
     /// Reads an origin, and returns it with its run. Earlier links name a run of the library.
-    pub(crate) fn read(from: &mut Reader<'_>, library: &[LibraryRun]) -> Result<(Self, Run), Bad> {
+    pub(crate) fn read(from: &mut Reader<'_>, library: &[LibraryRun]) -> Result<(Self, Run), LinkError> {
         match from.number()? {
             0 => {
                 let setup = Setup::read(from)?;
@@ -102,7 +102,7 @@ impl Origin {
                 let name = String::read(from)?;
                 let digest_then = from.bytes(2)?;
                 let mut runs = library.iter().filter(|entry| entry.name == name).map(|entry| &entry.run);
-                let run = runs.find(|run| digest(run) == digest_then).ok_or(Bad::NoSuchStory)?.clone();
+                let run = runs.find(|run| digest(run) == digest_then).ok_or(LinkError::NoSuchStory)?.clone();
                 Ok((Self::Story(name), run))
             }
             other => Err(Unreadable::Kind(other).into()),

@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 use recraft_protocol::edition::{Edition, UnknownEdition};
 use recraft_sim::setup::UNRECORDED_EDITION_OF_TEXTS;
 
-use crate::Bad;
+use crate::LinkError;
 
 /// How the part after `#` begins.
 pub const BEGINS: &str = "scenario=";
@@ -29,7 +29,7 @@ impl<'a> ScenarioLink<'a> {
     ///
     /// # Errors
     /// If the edition is not one that this version has.
-    pub fn read(link: &'a str) -> Result<Self, Bad> {
+    pub fn read(link: &'a str) -> Result<Self, LinkError> {
         // A link can stand at the end of a sentence, or in brackets.
         let link = link.trim_end_matches(|c: char| !c.is_ascii_alphanumeric() && !"-_=".contains(c));
         let (code, options) = link.split_once('&').unwrap_or((link, ""));
@@ -41,8 +41,8 @@ impl<'a> ScenarioLink<'a> {
         let edition = match value("edition=") {
             None => UNRECORDED_EDITION_OF_TEXTS,
             Some(number) => {
-                let number: u32 = number.parse().map_err(|_| Bad::Spoilt)?;
-                Edition::try_from(number).map_err(|UnknownEdition(number)| Bad::Edition(number))?
+                let number: u32 = number.parse().map_err(|_| LinkError::Spoilt)?;
+                Edition::try_from(number).map_err(|UnknownEdition(number)| LinkError::Edition(number))?
             }
         };
         let at_us = value("us=").and_then(|us| us.parse().ok());
@@ -85,9 +85,9 @@ mod tests {
 
     #[test]
     fn an_unknown_edition_is_never_played_as_another_one() {
-        assert_eq!(ScenarioLink::read("AQ&edition=99"), Err(Bad::Edition(99)));
-        assert_eq!(ScenarioLink::read("AQ&edition=0"), Err(Bad::Edition(0)));
-        assert_eq!(ScenarioLink::read("AQ&edition="), Err(Bad::Spoilt));
-        assert_eq!(ScenarioLink::read("AQ&edition=x&us=5"), Err(Bad::Spoilt));
+        assert_eq!(ScenarioLink::read("AQ&edition=99"), Err(LinkError::Edition(99)));
+        assert_eq!(ScenarioLink::read("AQ&edition=0"), Err(LinkError::Edition(0)));
+        assert_eq!(ScenarioLink::read("AQ&edition="), Err(LinkError::Spoilt));
+        assert_eq!(ScenarioLink::read("AQ&edition=x&us=5"), Err(LinkError::Spoilt));
     }
 }

@@ -9,7 +9,7 @@ use recraft_sim::world::World;
 
 use crate::library::LibraryRun;
 use crate::origin::{Origin, ends_in_common};
-use crate::{BODY_MAX, Bad};
+use crate::{BODY_MAX, LinkError};
 
 /// The first byte of a code whose mark comes from [`World::state_hash`]. The codes of earlier releases begin with their
 /// origin: 0, 1 or 2. Their marks came from private fields, and cannot be compared with anything today.
@@ -86,14 +86,14 @@ impl Shared {
     ///
     /// # Errors
     /// If it is too long for a link.
-    pub fn write(&self) -> Result<Vec<u8>, Bad> {
+    pub fn write(&self) -> Result<Vec<u8>, LinkError> {
         let mut out = self.compared.as_ref().map_or_else(
             || self.write_run(),
             |two| [&[COMPARED], &codec::write(&two.saved)[..], &two.ends].concat(),
         );
         out.extend(self.mark.unwrap_or_default());
         self.view.write(&mut out);
-        if out.len() > BODY_MAX { Err(Bad::TooLong) } else { Ok(out) }
+        if out.len() > BODY_MAX { Err(LinkError::TooLong) } else { Ok(out) }
     }
 
     fn write_run(&self) -> Vec<u8> {
@@ -120,9 +120,9 @@ impl Shared {
     ///
     /// # Errors
     /// Says what is wrong with it.
-    pub fn read(code: &[u8], library: &[LibraryRun]) -> Result<Self, Bad> {
+    pub fn read(code: &[u8], library: &[LibraryRun]) -> Result<Self, LinkError> {
         if code.len() > BODY_MAX {
-            return Err(Bad::TooLong);
+            return Err(LinkError::TooLong);
         }
         let form = code.first().copied().filter(|form| [MARKED, COMPARED].contains(form));
         let from = &mut Reader::new(&code[usize::from(form.is_some())..])?;
@@ -136,7 +136,7 @@ impl Shared {
         Ok(Self { mark, view, ..shared })
     }
 
-    fn read_run(from: &mut Reader<'_>, library: &[LibraryRun]) -> Result<Self, Bad> {
+    fn read_run(from: &mut Reader<'_>, library: &[LibraryRun]) -> Result<Self, LinkError> {
         let (origin, mut run) = Origin::read(from, library)?;
         let front = up_to(from, run.commands.len())?;
         let own = read_commands(last_us(&run.commands[..front]), from)?;

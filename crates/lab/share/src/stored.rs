@@ -33,7 +33,7 @@ pub const TEXT_MAX: usize = 1_000_000;
 
 /// Why a history cannot be stored or read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Bad {
+pub enum StorageError {
     /// The text has more than [`TEXT_MAX`] characters.
     TooLong,
     /// A part is missing, or has changed.
@@ -41,7 +41,7 @@ pub enum Bad {
     Version(u8),
 }
 
-impl fmt::Display for Bad {
+impl fmt::Display for StorageError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::TooLong => t!("This run has too many commands to be stored. Delete a branch, or save it as a scenario."),
@@ -51,33 +51,33 @@ impl fmt::Display for Bad {
     }
 }
 
-impl std::error::Error for Bad {}
+impl std::error::Error for StorageError {}
 
 /// Writes a history. This plays nothing, so it is cheap enough for each command.
 ///
 /// # Errors
 /// If the text would be too long.
-pub fn write(history: &History) -> Result<String, Bad> {
+pub fn write(history: &History) -> Result<String, StorageError> {
     let content = codec::write(&history.save());
     let text = Base64UrlUnpadded::encode_string(&[&[VERSION], &checksum(&content)[..], &content].concat());
-    if text.len() > TEXT_MAX { Err(Bad::TooLong) } else { Ok(text) }
+    if text.len() > TEXT_MAX { Err(StorageError::TooLong) } else { Ok(text) }
 }
 
 /// Reads a history. [`Restoring`](recraft_history::Restoring) plays it again.
 ///
 /// # Errors
 /// Says what is wrong with the text.
-pub fn read(text: &str) -> Result<SavedHistory, Bad> {
+pub fn read(text: &str) -> Result<SavedHistory, StorageError> {
     if text.len() > TEXT_MAX {
-        return Err(Bad::TooLong);
+        return Err(StorageError::TooLong);
     }
-    let bytes = Base64UrlUnpadded::decode_vec(text).map_err(|_| Bad::Damaged)?;
+    let bytes = Base64UrlUnpadded::decode_vec(text).map_err(|_| StorageError::Damaged)?;
     match bytes.split_first_chunk::<5>() {
         Some(([VERSION, sum @ ..], content)) if *sum == checksum(content) => {
-            codec::read(content).map_err(|_| Bad::Damaged)
+            codec::read(content).map_err(|_| StorageError::Damaged)
         }
-        Some((&[version, ..], _)) if version > VERSION => Err(Bad::Version(version)),
-        _ => Err(Bad::Damaged),
+        Some((&[version, ..], _)) if version > VERSION => Err(StorageError::Version(version)),
+        _ => Err(StorageError::Damaged),
     }
 }
 

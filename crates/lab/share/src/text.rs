@@ -3,7 +3,7 @@
 use base64ct::{Base64UrlUnpadded, Encoding};
 use recraft_sim::codec::Unreadable;
 
-use crate::{Bad, TEXT_MAX, VERSION};
+use crate::{LinkError, TEXT_MAX, VERSION};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Packing {
@@ -25,30 +25,30 @@ pub fn write(packing: Packing, packed: &[u8]) -> String {
 ///
 /// # Errors
 /// Says what is wrong with the text.
-pub fn read(text: &str) -> Result<(Packing, Vec<u8>), Bad> {
+pub fn read(text: &str) -> Result<(Packing, Vec<u8>), LinkError> {
     if text.len() > TEXT_MAX {
-        return Err(Bad::TooLong);
+        return Err(LinkError::TooLong);
     }
     let text = text.trim_end_matches(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_');
     let letters: String = text.chars().filter(|c| !c.is_whitespace()).collect();
     let bytes = decode(&letters)?;
     let packing = match *bytes {
-        [] | [VERSION] => return Err(Bad::CutOff),
+        [] | [VERSION] => return Err(LinkError::CutOff),
         [VERSION, 0, ..] => Packing::Plain,
         [VERSION, 1, ..] => Packing::Deflated,
-        [VERSION, other, ..] => return Err(Bad::Damaged(Unreadable::Kind(other.into()))),
-        [other, ..] => return Err(Bad::Version(other)),
+        [VERSION, other, ..] => return Err(LinkError::Damaged(Unreadable::Kind(other.into()))),
+        [other, ..] => return Err(LinkError::Version(other)),
     };
     Ok((packing, bytes[2..].to_vec()))
 }
 
-fn decode(letters: &str) -> Result<Vec<u8>, Bad> {
+fn decode(letters: &str) -> Result<Vec<u8>, LinkError> {
     let strange = |c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_';
     match Base64UrlUnpadded::decode_vec(letters) {
         Ok(bytes) => Ok(bytes),
-        Err(_) if letters.contains(strange) => Err(Bad::Damaged(Unreadable::Text)),
+        Err(_) if letters.contains(strange) => Err(LinkError::Damaged(Unreadable::Text)),
         // The last character is incomplete, so the end is missing.
-        Err(_) => Err(Bad::CutOff),
+        Err(_) => Err(LinkError::CutOff),
     }
 }
 
@@ -57,14 +57,14 @@ fn decode(letters: &str) -> Result<Vec<u8>, Bad> {
 /// # Errors
 /// If the content is damaged, or too large.
 #[cfg(feature = "unpack")]
-pub fn unpack(packing: Packing, packed: Vec<u8>) -> Result<Vec<u8>, Bad> {
+pub fn unpack(packing: Packing, packed: Vec<u8>) -> Result<Vec<u8>, LinkError> {
     use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
     match packing {
         Packing::Plain => Ok(packed),
         Packing::Deflated => {
             decompress_to_vec_with_limit(&packed, crate::BODY_MAX).map_err(|error| match error.status {
-                TINFLStatus::HasMoreOutput => Bad::TooLong,
-                _ => Bad::Spoilt,
+                TINFLStatus::HasMoreOutput => LinkError::TooLong,
+                _ => LinkError::Spoilt,
             })
         }
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use recraft_explain::learners::learners;
 use recraft_i18n::NUMBERS;
 use recraft_protocol::types::{EpochTerm, NodeSet};
-use recraft_session::feed::Line;
+use recraft_session::feed::FeedLine;
 use recraft_session::{Playback, Session};
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
@@ -80,8 +80,8 @@ pub fn happenings(page: &Page, after: u64, level: Level) -> Vec<Value> {
     }
 }
 
-fn of_lines(lines: &[Rc<Line>], after: u64, level: Level) -> Vec<Value> {
-    let heard = |line: &&Rc<Line>| line.is_major() || level == Level::All;
+fn of_lines(lines: &[Rc<FeedLine>], after: u64, level: Level) -> Vec<Value> {
+    let heard = |line: &&Rc<FeedLine>| line.is_major() || level == Level::All;
     let fresh: Vec<Value> = lines
         .iter()
         .rev()
@@ -93,9 +93,9 @@ fn of_lines(lines: &[Rc<Line>], after: u64, level: Level) -> Vec<Value> {
     fresh.into_iter().rev().collect()
 }
 
-fn event(line: &Line) -> Value {
+fn event(line: &FeedLine) -> Value {
     // Programs know the nodes by their numbers.
-    let line = Line::of(&line.event, NUMBERS);
+    let line = FeedLine::of(&line.event, NUMBERS);
     let event = &line.event;
     let sentence = line.sentence();
     Value::Record(vec![

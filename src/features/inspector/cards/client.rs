@@ -6,7 +6,7 @@ use recraft_explain::words::lists::duration;
 use recraft_i18n::t;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::types::{NodeId, NodeSet};
-use recraft_session::feed::Line;
+use recraft_session::feed::FeedLine;
 use recraft_session::{Action, Session};
 use recraft_sim::client::{ClientView, is_of_load};
 use recraft_sim::command::Command;
@@ -26,7 +26,7 @@ pub struct ClientCard {
     pub no_placement: Option<String>,
     /// `None` for a client of the load.
     pub asking: Option<Asking>,
-    pub recent: Vec<Rc<Line>>,
+    pub recent: Vec<Rc<FeedLine>>,
 }
 
 impl ClientCard {
@@ -54,7 +54,7 @@ impl ClientCard {
         if let Some(leader) = world.leader_out_of_reach(view.client) {
             waits.push(t!("it is cut off from the leader {leader}", leader = session.names().of(leader)));
         }
-        let own = |line: &&Rc<Line>| line.event.client() == Some(view.client);
+        let own = |line: &&Rc<FeedLine>| line.event.client() == Some(view.client);
         Self {
             client: view.clone(),
             waits,

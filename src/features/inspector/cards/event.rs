@@ -4,7 +4,7 @@ use recraft_explain::lines::of_event;
 use recraft_explain::words::messages;
 use recraft_i18n::t;
 use recraft_rules::book::{Line as RuleLine, LineSet};
-use recraft_session::feed::Line;
+use recraft_session::feed::FeedLine;
 use recraft_session::past::{cause, consequences};
 use recraft_session::{Selection, Session};
 use recraft_sim::event::Event;
@@ -19,7 +19,7 @@ const SENT_MAX: usize = 8;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventCard {
-    pub line: Line,
+    pub line: FeedLine,
     /// The message whose arrival caused it, for example "RequestVote from n2".
     pub cause: Option<(FlightId, String)>,
     /// The messages that were sent because of it.
@@ -49,7 +49,7 @@ impl EventCard {
         Self {
             rule_line: rule_line(event, session),
             is_of_asked_rule: session.asked_rule().is_some_and(|asked| rule_behind(event) == Some(asked)),
-            line: Line::of(event, names),
+            line: FeedLine::of(event, names),
             cause: cause(event, world).map(|sent| (sent.id, from(sent))),
             sent: sent.iter().take(SENT_MAX).map(|sent| (sent.id, to(sent))).collect(),
             more: sent.len().saturating_sub(SENT_MAX),

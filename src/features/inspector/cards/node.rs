@@ -12,7 +12,7 @@ use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, LogId, NodeId, NodeSet};
 use recraft_scenario::task::ActionKind;
 use recraft_session::acts::Act;
-use recraft_session::feed::Line;
+use recraft_session::feed::FeedLine;
 use recraft_session::{NodeChanges, Selection, Session, Variables};
 use recraft_sim::command::Command;
 use recraft_sim::server::Server;
@@ -68,7 +68,7 @@ pub struct NodeCard {
     /// All parts of its state, and what its last event has changed.
     pub state: NodeChanges,
     /// Its last events, latest first.
-    pub recent: Vec<Rc<Line>>,
+    pub recent: Vec<Rc<FeedLine>>,
     pub asking: Asking,
     /// Why the task on the stage does not allow cutting a link.
     pub no_cut: Option<String>,
@@ -197,8 +197,8 @@ fn votes(node: &Node) -> Vec<(NodeId, Vote)> {
 
 /// The latest events of a node. All lost messages share one line. An isolated leader loses several in each
 /// heartbeat, and they would hide its other events.
-fn recent(id: NodeId, session: &Session) -> Vec<Rc<Line>> {
-    let mut recent: Vec<Rc<Line>> = Vec::new();
+fn recent(id: NodeId, session: &Session) -> Vec<Rc<FeedLine>> {
+    let mut recent: Vec<Rc<FeedLine>> = Vec::new();
     let mut lost = 0;
     for line in session.feed().lines.iter().rev().filter(|line| line.first_node() == Some(id)) {
         lost += usize::from(line.is_loss());

@@ -9,7 +9,7 @@ use recraft_i18n::wide::columns;
 use recraft_i18n::{NodeNames, t, tn};
 use recraft_protocol::quorum::majority;
 use recraft_session::acts::Act;
-use recraft_session::feed::Line;
+use recraft_session::feed::FeedLine;
 use recraft_session::{Action, Selection};
 use recraft_sim::command::{Command, Part};
 use yew::prelude::*;
@@ -126,7 +126,7 @@ pub fn data(Stored { pairs, more }: &Stored) -> Html {
 }
 
 /// The latest events of a node or client, with a title.
-pub fn recent(lines: &[Rc<Line>], on: &Callback<Msg>) -> Html {
+pub fn recent(lines: &[Rc<FeedLine>], on: &Callback<Msg>) -> Html {
     if lines.is_empty() {
         return Html::default();
     }
@@ -134,7 +134,7 @@ pub fn recent(lines: &[Rc<Line>], on: &Callback<Msg>) -> Html {
 }
 
 /// Pressing an event selects it.
-pub fn event_list(lines: &[Rc<Line>], on: &Callback<Msg>) -> Element {
+pub fn event_list(lines: &[Rc<FeedLine>], on: &Callback<Msg>) -> Element {
     el("ol").class("recent").children(lines.iter().map(|line| {
         let event = Selection::Event(line.event.seq);
         el("li").key(line.event.seq).child(told(event, line.event.at_us, &line.sentence().text, false, on))

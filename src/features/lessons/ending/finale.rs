@@ -1,7 +1,7 @@
 //! The last page of the path. It shows the cluster that the reader has split and merged, and hands it to the Sandbox.
 
 use recraft_i18n::t;
-use recraft_lesson::{Cue, Kinds};
+use recraft_lesson::{Cue, SymbolKinds};
 use recraft_scene::compose::{CardWords, card};
 
 use super::view::{card_picture, chapters, last_page, want_more};
@@ -27,8 +27,8 @@ pub(super) fn finale(course: &Course, page: &Page) -> Element {
         note: t!("ReCraft with all its rules."),
     };
     let cue = Cue {
-        shown: Kinds::NONE,
-        used: Kinds::NONE,
+        shown: SymbolKinds::NONE,
+        used: SymbolKinds::NONE,
         is_sparing: true,
         writes_cluster_name: true,
         ..Cue::default()

@@ -7,7 +7,7 @@ pub mod view;
 
 use recraft_i18n::punctuation::{paragraph, signs, with_colon, with_full_stop};
 use recraft_i18n::t;
-use recraft_lesson::{Cue, Kind, Kinds, read_links};
+use recraft_lesson::{Cue, SymbolKind, SymbolKinds, read_links};
 use recraft_scenario::library::Entry;
 use recraft_scenario::moves::{self, AttemptRun, Challenge};
 use recraft_scene::compose::{CardWords, card};
@@ -215,7 +215,8 @@ fn world_at_win(challenge: &Challenge, played: AttemptRun) -> Option<World> {
 
 /// Of the marks of a challenge, only logs and clients can show its harm.
 fn quiet(cue: &Cue) -> Cue {
-    let shown: Kinds = [Kind::Entries, Kind::Clients].into_iter().filter(|kind| cue.shows(*kind)).collect();
+    let shown: SymbolKinds =
+        [SymbolKind::Entries, SymbolKind::Clients].into_iter().filter(|kind| cue.shows(*kind)).collect();
     Cue {
         shown,
         used: shown,

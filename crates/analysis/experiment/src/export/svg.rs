@@ -8,7 +8,7 @@ use recraft_i18n::xml::{escape, svg_language};
 use recraft_i18n::{t, tn};
 
 use super::heading;
-use crate::drawing::{Frame, Mark, Position, RealStrip, Strip};
+use crate::drawing::{ChartMark, Frame, Position, RealStrip, Strip};
 use crate::{Chart, Design, Real, Row, Value};
 
 const WIDTH: f32 = 900.0;
@@ -169,19 +169,21 @@ fn dots(picture: &mut Picture, chart: &Chart, row: &Row, base: f32) {
     let y = base + 9.0;
     for mark in strip.marks {
         let (class, path) = match mark {
-            Mark::Cross(at) => ("bad", format!("M{:.1} {}l8 8m0 -8l-8 8", x(at) - 4.0, base - 8.0)),
-            Mark::Published(at) => ("mark", format!("M{:.1} {y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0", x(at) - 4.0)),
-            Mark::Observed { low, high } => {
+            ChartMark::Cross(at) => ("bad", format!("M{:.1} {}l8 8m0 -8l-8 8", x(at) - 4.0, base - 8.0)),
+            ChartMark::Published(at) => {
+                ("mark", format!("M{:.1} {y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0", x(at) - 4.0))
+            }
+            ChartMark::Observed { low, high } => {
                 let [left, right] = [low, high].map(|share| frame.x(share));
                 (
                     "own real",
                     format!("M{left:.1} {}H{right:.1}a7 7 0 0 1 0 14H{left:.1}a7 7 0 0 1 0 -14", base - 21.0),
                 )
             }
-            Mark::WithoutLeader(at) => ("mark", format!("M{:.1} {}l4.5 8h-9z", x(at), y - 4.0)),
-            Mark::Interval { low, high } => ("mark", format!("M{:.1} {y}H{:.1}", x(low), x(high))),
-            Mark::Median(at) => ("median", format!("M{:.1} {y}l5 -5l5 5l-5 5z", x(at) - 5.0)),
-            Mark::P95(at) => ("mark", format!("M{:.1} {}v10", x(at), y - 5.0)),
+            ChartMark::WithoutLeader(at) => ("mark", format!("M{:.1} {}l4.5 8h-9z", x(at), y - 4.0)),
+            ChartMark::Interval { low, high } => ("mark", format!("M{:.1} {y}H{:.1}", x(low), x(high))),
+            ChartMark::Median(at) => ("median", format!("M{:.1} {y}l5 -5l5 5l-5 5z", x(at) - 5.0)),
+            ChartMark::P95(at) => ("mark", format!("M{:.1} {}v10", x(at), y - 5.0)),
         };
         picture.path(class, &path);
     }

@@ -3,7 +3,7 @@
 use recraft_explain::words::environment::span;
 use recraft_i18n::tn;
 use recraft_scenario::model::Scenario;
-use recraft_scenario::source::{Line, Origin, Outline, Source, SpanKind, Statement};
+use recraft_scenario::source::{Origin, Outline, Source, SourceLine, SpanKind, Statement};
 use recraft_trace::System;
 
 use crate::program::{self, Pace, timeout_flag};
@@ -97,7 +97,7 @@ fn is_time(label: &str) -> bool {
 }
 
 /// The times of a line, such as "10ms–1s". Of several settings, the first one gives the name.
-fn time_label(line: &Line) -> Option<String> {
+fn time_label(line: &SourceLine) -> Option<String> {
     let named = line.span(&SpanKind::Setting, 0).or_else(|| line.span(&SpanKind::Statement, 0))?;
     let times = line.spans_of(&SpanKind::Time).filter(|time| named.contains(&time.start));
     let times: Vec<&str> = times.map(|time| &line.text[time]).collect();

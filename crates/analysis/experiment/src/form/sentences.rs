@@ -13,7 +13,7 @@ use recraft_scenario::source::SpanKind::{
     self, Changes, Cluster, ElectionTimeout, Keys, Latency, Name, Nodes, Number, Object, Setting, Time,
     WriteTime,
 };
-use recraft_scenario::source::{Line, Source, Statement};
+use recraft_scenario::source::{Source, SourceLine, Statement};
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, LinkSetup};
 
@@ -54,7 +54,7 @@ pub(super) fn sentence(source: &Source, place: usize, names: &NodeNames) -> Opti
 }
 
 /// A field is a part of the scenario, and so it has the numbers of its nodes. Their names follow it in brackets.
-fn with_names(words: &str, fields: &[Range<usize>], line: &Line, names: &NodeNames) -> String {
+fn with_names(words: &str, fields: &[Range<usize>], line: &SourceLine, names: &NodeNames) -> String {
     let mut text = String::new();
     for (nth, part) in words.split_inclusive(FIELD).enumerate() {
         text += part;
@@ -71,7 +71,7 @@ fn with_names(words: &str, fields: &[Range<usize>], line: &Line, names: &NodeNam
 }
 
 /// These lines are no part of what happens. The text keeps them, and the page shows some of them in other places.
-const fn is_hidden(line: &Line) -> bool {
+const fn is_hidden(line: &SourceLine) -> bool {
     use Statement::{
         About, Chance, Edition, Header, ObservedIn, ObservedWithoutMajority, Published, Seed, Seeds, Title,
     };
@@ -93,7 +93,7 @@ const fn is_hidden(line: &Line) -> bool {
 }
 
 /// Without such a line, other lines would have errors.
-fn is_needed_by_others(line: &Line) -> bool {
+fn is_needed_by_others(line: &SourceLine) -> bool {
     use Statement::{Cluster, End, Nodes, NodesBetween, Repeat};
     matches!(line.statement, Some(Nodes(_) | NodesBetween(..) | Cluster(_) | Repeat(_) | End))
         || matches!(line.instructions(), [Instruction::Name { .. }])
@@ -101,7 +101,7 @@ fn is_needed_by_others(line: &Line) -> bool {
 
 /// Finds the fields of a line. `None` means that the line has no such value, so the sentence does not fit.
 struct Values<'a> {
-    line: &'a Line,
+    line: &'a SourceLine,
     /// Where its statement ends.
     end: usize,
 }

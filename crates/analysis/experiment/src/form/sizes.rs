@@ -12,7 +12,7 @@ use std::ops::Range;
 
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scenario::model::Who;
-use recraft_scenario::source::{Line, Source, SpanKind, Statement};
+use recraft_scenario::source::{Source, SourceLine, SpanKind, Statement};
 use recraft_scenario::write;
 use recraft_sim::environment::Region;
 use recraft_sim::order::Order;
@@ -129,7 +129,7 @@ impl Renaming {
     }
 
     /// `None` if the line needs a certain node that is not the leader.
-    fn line(&self, line: &Line) -> Option<String> {
+    fn line(&self, line: &SourceLine) -> Option<String> {
         if matches!(line.statement, Some(Statement::Names(_))) {
             return Some(self.names(line));
         }
@@ -153,7 +153,7 @@ impl Renaming {
     }
 
     /// The leader keeps its name, so it swaps numbers with the node whose number it takes.
-    fn names(&self, line: &Line) -> String {
+    fn names(&self, line: &SourceLine) -> String {
         let Some(leader) = self.leader else { return line.text.clone() };
         let mut changes = Vec::new();
         for span in &line.spans {

@@ -2,7 +2,7 @@
 
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scenario::model::{Condition, Instruction, NodeFact, Order, Scenario, Who};
-use recraft_scenario::source::{Line, Source, Statement};
+use recraft_scenario::source::{Source, SourceLine, Statement};
 use recraft_scenario::write;
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, Region};
@@ -95,7 +95,7 @@ impl Story<'_> {
     }
 
     /// The lines after `measure` that all cases have, with their places.
-    pub(super) fn measured(&self) -> impl DoubleEndedIterator<Item = (usize, &Line)> {
+    pub(super) fn measured(&self) -> impl DoubleEndedIterator<Item = (usize, &SourceLine)> {
         let measure = measure_line(self.source).map_or(usize::MAX, |(place, _)| place);
         self.source.common_lines().filter(move |(place, _)| *place > measure)
     }
@@ -103,7 +103,7 @@ impl Story<'_> {
     /// The place after the setup and the settings that follow it, outside all blocks. A varied setting must come there, or a
     /// later line would replace it in each case.
     pub(super) fn after_setup(&self) -> usize {
-        let is_step = |line: &Line| match &line.statement {
+        let is_step = |line: &SourceLine| match &line.statement {
             Some(Statement::Story(instructions)) => !instructions.iter().all(is_setting),
             Some(Statement::Repeat(_) | Statement::Draw(_)) => true,
             _ => false,

@@ -7,7 +7,7 @@ use recraft_i18n::t;
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::NodeSet;
 use recraft_scenario::model::{Instruction, Order, Pool, Scenario, Who};
-use recraft_scenario::source::{Line, Outline, Source, SpanKind, Statement};
+use recraft_scenario::source::{Outline, Source, SourceLine, SpanKind, Statement};
 use recraft_scenario::write::{self, quoted};
 use recraft_sim::command::Command;
 use recraft_sim::environment::Region;
@@ -309,7 +309,7 @@ fn victim(story: &Story<'_>) -> Option<NewBlock> {
 }
 
 /// In `let victim1 be n2` and `crash victim1`, the first line chooses the victim. The second one only uses it.
-fn chooses_victim(line: &Line) -> bool {
+fn chooses_victim(line: &SourceLine) -> bool {
     let nodes = match (line.instructions(), line.order()) {
         ([Instruction::Name { name, .. }], _) if name.starts_with(VICTIM) => return true,
         ([Instruction::Name { nodes, .. }], _)
@@ -333,7 +333,7 @@ fn depends_on_victim(who: &Who) -> bool {
 }
 
 /// A link has one node at each end, and one node times out.
-fn needs_single_node(line: &Line) -> bool {
+fn needs_single_node(line: &SourceLine) -> bool {
     line.instructions().iter().any(|instruction| {
         matches!(
             instruction,
@@ -361,8 +361,9 @@ fn part_of_leader<'a>(story: &'a Story<'_>) -> Option<&'a NodeSet> {
 
 /// Which region fails last. `None` if a region restarts, because that line would name the wrong one.
 fn failing_region(story: &Story<'_>) -> Option<NewBlock> {
-    let crashes = |line: &Line| matches!(line.order(), Some(Order::Plain(Command::CrashRegion { .. })));
-    let restarts = |line: &Line| matches!(line.order(), Some(Order::Plain(Command::RestartRegion { .. })));
+    let crashes = |line: &SourceLine| matches!(line.order(), Some(Order::Plain(Command::CrashRegion { .. })));
+    let restarts =
+        |line: &SourceLine| matches!(line.order(), Some(Order::Plain(Command::RestartRegion { .. })));
     if story.measured().any(|(_, line)| restarts(line)) {
         return None;
     }
@@ -375,8 +376,9 @@ fn failing_region(story: &Story<'_>) -> Option<NewBlock> {
 /// `None` if the second command has its own wait, as in `after 1s crash n2`. The labels would name the wrong times.
 fn moment(story: &Story<'_>) -> Option<NewBlock> {
     use Instruction::{After, AfterBetween, Name, Until};
-    let waits = |line: &Line| matches!(line.instructions(), [After(_) | AfterBetween(..) | Until { .. }]);
-    let prepares = |line: &Line| {
+    let waits =
+        |line: &SourceLine| matches!(line.instructions(), [After(_) | AfterBetween(..) | Until { .. }]);
+    let prepares = |line: &SourceLine| {
         matches!(line.instructions(), [Name { .. }])
             || matches!(line.statement, Some(Statement::Seeds(_) | Statement::Repeat(_)))
     };

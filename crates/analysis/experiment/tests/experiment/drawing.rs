@@ -1,6 +1,6 @@
 //! Where the dots and marks of a row are.
 
-use recraft_experiment::drawing::{Frame, Mark, Position, Strip};
+use recraft_experiment::drawing::{ChartMark, Frame, Position, Strip};
 use recraft_experiment::{Chart, Dot, Results, Value};
 
 use crate::experiments::read;
@@ -17,5 +17,5 @@ fn equal_values_form_a_stack_and_a_run_without_a_value_is_beside_the_axis() {
     let strip = Strip::of(&chart, &chart.rows[0], frame);
     assert_eq!(strip.dots_path(), "M200.0 50.0v.01M200.0 46.0v.01M500.0 50.0v.01");
     assert_eq!([strip.dot(1), strip.dot(3)], [Some((200.0, 46.0)), None]);
-    assert_eq!(strip.marks, [Mark::Cross(Position::Never), Mark::Median(Position::OnAxis(0.25))]);
+    assert_eq!(strip.marks, [ChartMark::Cross(Position::Never), ChartMark::Median(Position::OnAxis(0.25))]);
 }

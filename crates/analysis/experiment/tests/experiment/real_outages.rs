@@ -1,6 +1,6 @@
 //! Real outages beside the runs: `observed` and `also observed`.
 
-use recraft_experiment::drawing::{Frame, Mark, RealStrip, Strip};
+use recraft_experiment::drawing::{ChartMark, Frame, RealStrip, Strip};
 use recraft_experiment::{Chart, Dot, Experiment, Form, PlayOptions, Quantity, Results, Value};
 use recraft_scenario::source::{Origin, Outline};
 use recraft_sim::setup::Setup;
@@ -88,7 +88,9 @@ fn outages_stand_at_their_times_and_bounds_give_no_figures() {
     assert_eq!(strip.dots, "M100.0 50.0v.01");
     assert_eq!(strip.bars, "M200.0 50.0H400.0M300.0 46.0H400.0");
     assert!(
-        Strip::of(&chart, &chart.rows[0], frame).marks.contains(&Mark::Observed { low: 0.25, high: 0.25 })
+        Strip::of(&chart, &chart.rows[0], frame)
+            .marks
+            .contains(&ChartMark::Observed { low: 0.25, high: 0.25 })
     );
     assert_eq!(real.figures(), [Value::Missing; 3]);
     assert!(

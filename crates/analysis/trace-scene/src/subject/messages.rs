@@ -4,7 +4,7 @@ use recraft_explain::glyph::Glyph;
 use recraft_i18n::t;
 use recraft_scene::subject::{Contents, Message, Transit};
 use recraft_sim::flight::{Endpoint, FlightId};
-use recraft_trace::event::{self as log, Kind, MessageId, What};
+use recraft_trace::event::{self as log, MessageId, MessageKind, What};
 use recraft_trace::words;
 
 use super::{LogSource, Logged, id};
@@ -99,14 +99,14 @@ pub(crate) fn glyph(message: &log::Message) -> Glyph {
         None => Glyph::Reply,
     };
     match &message.kind {
-        Kind::Vote | Kind::PreVote => Glyph::Ballot,
-        Kind::VoteResponse | Kind::PreVoteResponse => answered(Glyph::Vote, Glyph::VoteRefused),
-        Kind::Append if message.entries.is_some() && message.count() == 0 => Glyph::Heartbeat,
-        Kind::Append => Glyph::Append,
-        Kind::AppendResponse if message.ok == Some(false) => Glyph::AppendRefused,
-        Kind::AppendResponse => Glyph::Ack,
-        Kind::Snapshot => Glyph::Snapshot,
-        Kind::TimeoutNow => Glyph::Handover,
-        Kind::Other(_) => Glyph::Request,
+        MessageKind::Vote | MessageKind::PreVote => Glyph::Ballot,
+        MessageKind::VoteResponse | MessageKind::PreVoteResponse => answered(Glyph::Vote, Glyph::VoteRefused),
+        MessageKind::Append if message.entries.is_some() && message.count() == 0 => Glyph::Heartbeat,
+        MessageKind::Append => Glyph::Append,
+        MessageKind::AppendResponse if message.ok == Some(false) => Glyph::AppendRefused,
+        MessageKind::AppendResponse => Glyph::Ack,
+        MessageKind::Snapshot => Glyph::Snapshot,
+        MessageKind::TimeoutNow => Glyph::Handover,
+        MessageKind::Other(_) => Glyph::Request,
     }
 }

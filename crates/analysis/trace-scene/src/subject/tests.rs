@@ -1,6 +1,6 @@
 //! Tests pictures of logs.
 
-use recraft_scene::scene::{Face, Link, LinkKind, Look, Mark, Scene};
+use recraft_scene::scene::{EntryState, Face, Link, LinkKind, Mark, Scene};
 use recraft_scene::view::{Labels, View};
 use recraft_trace::rules::{Broken, Rule};
 use recraft_trace::{Source, open};
@@ -66,10 +66,10 @@ fn the_last_entries_are_drawn_below_each_node() {
     let scene = scene_at(1, 0.0);
     let strips =
         scene.marks.iter().filter_map(|mark| if let Mark::Strip(strip) = mark { Some(strip) } else { None });
-    let looks: Vec<Vec<Look>> =
+    let looks: Vec<Vec<EntryState>> =
         strips.map(|strip| strip.cells.iter().map(|cell| cell.look).collect()).collect();
-    assert_eq!(looks[0], [Look::Committed, Look::Open]);
-    assert_eq!(looks[1], [Look::Missing, Look::Missing]);
+    assert_eq!(looks[0], [EntryState::Committed, EntryState::Open]);
+    assert_eq!(looks[1], [EntryState::Missing, EntryState::Missing]);
 }
 
 #[test]

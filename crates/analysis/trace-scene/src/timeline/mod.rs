@@ -36,7 +36,7 @@ pub struct Chart {
     pub rows: Vec<Row>,
     pub ticks: Vec<Tick>,
     /// The looks that need an explanation. They are those of the whole timeline, so that a zoom does not change them.
-    pub legend: Vec<Look>,
+    pub legend: Vec<PieceKind>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -50,7 +50,7 @@ pub struct Row {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Piece {
-    pub look: Look,
+    pub look: PieceKind,
     /// Its ends in the picture, from 0 to 1.
     pub from: f32,
     pub until: f32,
@@ -72,7 +72,7 @@ impl Piece {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum PieceKind {
     Member(Status),
     /// Lies on the bar of a member that gets no response from others.
     Unanswered,
@@ -81,7 +81,7 @@ pub enum Look {
     NoMajority,
 }
 
-impl Look {
+impl PieceKind {
     /// Where short pieces overlap, a later look covers an earlier one.
     pub const ALL: [Self; 9] = [
         Self::Member(Status::Unknown),
@@ -162,13 +162,13 @@ impl Chart {
         if !timeline.without_majority.is_empty() {
             rows.push(layout.without_majority(timeline, &outages.without_majority));
         }
-        let legend = Look::LEGEND.into_iter().filter(|look| look.is_in(timeline)).collect();
+        let legend = PieceKind::LEGEND.into_iter().filter(|look| look.is_in(timeline)).collect();
         Self { rows, ticks: axis::ticks(layout.clock, view), legend }
     }
 
     /// The certain times without a leader that get a shade behind all rows. Of many, only the wide ones get it.
     pub fn shaded(&self) -> impl Iterator<Item = &Piece> {
-        let certain = || self.pieces().filter(|piece| piece.look == Look::NoLeader);
+        let certain = || self.pieces().filter(|piece| piece.look == PieceKind::NoLeader);
         let are_few = certain().count() <= SHADES_MAX;
         certain().filter(move |piece| are_few || !piece.is_short())
     }
@@ -228,7 +228,8 @@ impl Layout<'_> {
         let mut pieces = Pieces::within(self.view);
         for (place, stretch) in bar.stretches.iter().enumerate() {
             let text = || words::stretch(self.trace, self.clock, bar, place);
-            let Some(piece) = pieces.add(Look::Member(stretch.status), stretch.span, stretch.event, &text)
+            let Some(piece) =
+                pieces.add(PieceKind::Member(stretch.status), stretch.span, stretch.event, &text)
             else {
                 continue;
             };
@@ -240,7 +241,7 @@ impl Layout<'_> {
         }
         for time in &bar.unanswered {
             let text = || with_colon(self.clock.span(time.span), words::unanswered(self.trace, bar, time));
-            if let Some(piece) = pieces.add(Look::Unanswered, time.span, Some(time.event), &text) {
+            if let Some(piece) = pieces.add(PieceKind::Unanswered, time.span, Some(time.event), &text) {
                 piece.label = Some(words::unanswered_label(self.trace, time));
             }
         }
@@ -255,26 +256,26 @@ impl Layout<'_> {
             let event = Some(self.trace.gaps()[time.gap].from);
             let text = |span| with_colon(self.clock.span(span), said);
             if has_doubtful_part(time) {
-                pieces.add(Look::PerhapsNoLeader, time.possible, event, &|| text(time.possible));
+                pieces.add(PieceKind::PerhapsNoLeader, time.possible, event, &|| text(time.possible));
             }
             if let Some(certain) = time.certain
-                && let Some(piece) = pieces.add(Look::NoLeader, certain, event, &|| text(certain))
+                && let Some(piece) = pieces.add(PieceKind::NoLeader, certain, event, &|| text(certain))
             {
                 piece.label = words::time_without_leader(self.trace, time);
             }
         }
-        Row { name: Look::NoLeader.words(), remark: None, is_member: false, pieces: pieces.list }
+        Row { name: PieceKind::NoLeader.words(), remark: None, is_member: false, pieces: pieces.list }
     }
 
     fn without_majority(&self, timeline: &Timeline, sentences: &[String]) -> Row {
         let mut pieces = Pieces::within(self.view);
         for (time, said) in timeline.without_majority.iter().zip(sentences) {
             let text = || with_colon(self.clock.span(time.span), said);
-            if let Some(piece) = pieces.add(Look::NoMajority, time.span, None, &text) {
+            if let Some(piece) = pieces.add(PieceKind::NoMajority, time.span, None, &text) {
                 piece.label = words::time_without_majority(time);
             }
         }
-        Row { name: Look::NoMajority.words(), remark: None, is_member: false, pieces: pieces.list }
+        Row { name: PieceKind::NoMajority.words(), remark: None, is_member: false, pieces: pieces.list }
     }
 }
 
@@ -283,18 +284,18 @@ struct Pieces {
     view: Span,
     list: Vec<Piece>,
     /// For each look, the column of its last very narrow piece.
-    taken: [Option<u32>; Look::ALL.len()],
+    taken: [Option<u32>; PieceKind::ALL.len()],
 }
 
 impl Pieces {
     const fn within(view: Span) -> Self {
-        Self { view, list: Vec::new(), taken: [None; Look::ALL.len()] }
+        Self { view, list: Vec::new(), taken: [None; PieceKind::ALL.len()] }
     }
 
     /// Returns the new piece. There is none outside of the view, and where a piece with the same look covers it.
     fn add(
         &mut self,
-        look: Look,
+        look: PieceKind,
         span: Span,
         event: Option<usize>,
         text: &dyn Fn() -> String,

@@ -5,7 +5,7 @@ use recraft_i18n::short::short;
 use recraft_i18n::t;
 use recraft_i18n::xml::escape;
 use recraft_scene::geometry::{Rect, pt};
-use recraft_scene::paint::{Brush, Face, Stroke};
+use recraft_scene::paint::{Brush, Font, Stroke};
 use recraft_scene::palette::{Ink, Theme};
 use recraft_scene::scene::Align;
 use recraft_scene::svg::{document, elements, ground};
@@ -16,7 +16,7 @@ use recraft_trace::wall_clock::WallClock;
 use recraft_trace::words::notices;
 use recraft_trace::words::timeline::{self as words, Note, Outages};
 
-use super::{Chart, Look, Piece, SHORT, overlap, share, view_of_outage};
+use super::{Chart, Piece, PieceKind, SHORT, overlap, share, view_of_outage};
 
 /// All sizes are in pixels.
 const WIDTH: f32 = 960.0;
@@ -76,8 +76,8 @@ struct Sheet<'a> {
     y: f32,
 }
 
-const fn face(ink: Ink, size: f32) -> Face {
-    Face { size, bold: false, align: Align::Start, ink }
+const fn face(ink: Ink, size: f32) -> Font {
+    Font { size, bold: false, align: Align::Start, ink }
 }
 
 impl Sheet<'_> {
@@ -106,7 +106,7 @@ impl Sheet<'_> {
         self.y += 8.0;
     }
 
-    fn paragraph(&mut self, text: &str, face: Face) {
+    fn paragraph(&mut self, text: &str, face: Font) {
         let height = 1.5 * face.size;
         for line in wrap(text, face.size, PARAGRAPH, LINES_MAX) {
             self.brush.text(&line, pt(MARGIN, self.y + height / 2.0), face);
@@ -153,7 +153,7 @@ impl Sheet<'_> {
             self.brush.line(pt(x, plot.y), pt(x, plot.bottom() + 4.0));
             self.brush.stroke(Stroke::new(Ink::Faint, 1.0));
             let x = x.min(WIDTH - 4.0 - width(&tick.label, 12.0) / 2.0);
-            self.brush.text(&tick.label, pt(x, plot.bottom() + 14.0), Face::middle(Ink::Muted, 12.0));
+            self.brush.text(&tick.label, pt(x, plot.bottom() + 14.0), Font::middle(Ink::Muted, 12.0));
         }
     }
 
@@ -161,7 +161,7 @@ impl Sheet<'_> {
         // Many short outages must not look like a long one.
         let least_width = (track.w / 2.0 / pieces.len().max(1) as f32).clamp(1.0, PIECE_MIN);
         for is_short in [false, true] {
-            for look in Look::ALL {
+            for look in PieceKind::ALL {
                 for piece in pieces.iter().filter(|piece| piece.look == look && piece.is_short() == is_short)
                 {
                     let area = area(piece, track, least_width);
@@ -235,30 +235,32 @@ fn area(piece: &Piece, track: Rect, least_width: f32) -> Rect {
 }
 
 /// Each look has its own shape or pattern, so that it needs no colour. `styles/trace.css` has the same ones for the page.
-fn paint(brush: &mut dyn Brush, look: Look, area: Rect) {
+fn paint(brush: &mut dyn Brush, look: PieceKind, area: Rect) {
     let ink = look.ink();
     let middle = area.centre().y;
     match look {
-        Look::Member(Status::Leads) => brush.plate(area, 0.0, ink, 1.0),
-        Look::Member(Status::Follows) => {
+        PieceKind::Member(Status::Leads) => brush.plate(area, 0.0, ink, 1.0),
+        PieceKind::Member(Status::Follows) => {
             brush.plate(Rect::new(area.x, middle - 3.0, area.w, 6.0), 0.0, ink, 1.0);
         }
-        Look::Member(Status::Unknown) => {
+        PieceKind::Member(Status::Unknown) => {
             brush.begin();
             brush.line(pt(area.x, middle), pt(area.right(), middle));
             brush.stroke(Stroke::new(ink, 1.5).dashed(0.5, 4.0));
         }
-        Look::Member(Status::Down) => {
+        PieceKind::Member(Status::Down) => {
             frame(brush, area, Stroke::new(ink, 1.0));
             stripes(brush, area, ink);
         }
-        Look::Member(Status::Silent) => {
+        PieceKind::Member(Status::Silent) => {
             frame(brush, area, Stroke::new(ink, 1.0));
             dots(brush, area, ink);
         }
-        Look::Unanswered => frame(brush, Rect::centred(area.centre(), area.w, 18.0), Stroke::new(ink, 1.0)),
-        Look::PerhapsNoLeader => frame(brush, low(area), Stroke::new(ink, 1.0).dashed(3.0, 3.0)),
-        Look::NoLeader | Look::NoMajority => brush.plate(low(area), 0.0, ink, 1.0),
+        PieceKind::Unanswered => {
+            frame(brush, Rect::centred(area.centre(), area.w, 18.0), Stroke::new(ink, 1.0))
+        }
+        PieceKind::PerhapsNoLeader => frame(brush, low(area), Stroke::new(ink, 1.0).dashed(3.0, 3.0)),
+        PieceKind::NoLeader | PieceKind::NoMajority => brush.plate(low(area), 0.0, ink, 1.0),
     }
 }
 
@@ -269,12 +271,12 @@ fn label(brush: &mut dyn Brush, piece: &Piece, area: Rect) {
     if plate.w + 6.0 > area.w {
         return;
     }
-    let has_pattern = matches!(piece.look, Look::Member(Status::Down | Status::Silent));
+    let has_pattern = matches!(piece.look, PieceKind::Member(Status::Down | Status::Silent));
     if has_pattern {
         brush.plate(plate, 3.0, Ink::Stage, 1.0);
     }
-    let ink = if has_pattern || piece.look == Look::Unanswered { Ink::Text } else { Ink::Stage };
-    brush.text(label, area.centre(), Face::middle(ink, SIZE));
+    let ink = if has_pattern || piece.look == PieceKind::Unanswered { Ink::Text } else { Ink::Stage };
+    brush.text(label, area.centre(), Font::middle(ink, SIZE));
 }
 
 /// The marks of outages are lower than those of leaders.

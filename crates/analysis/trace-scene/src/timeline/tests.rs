@@ -72,8 +72,8 @@ fn one_second_of_three_days_stays_in_the_picture() {
     let down = &chart.rows[0].pieces[1];
     assert_eq!(down.text, "2026-01-02 10:00:00.000 to 10:00:01.000: a1 down (1.0 s)");
     assert!(down.is_short() && (down.from - 1.0 / 3.0).abs() < 1e-4);
-    let looks: Vec<Look> = chart.pieces().skip(3).map(|piece| piece.look).collect();
-    assert_eq!(looks, [Look::PerhapsNoLeader, Look::NoLeader, Look::NoMajority]);
+    let looks: Vec<PieceKind> = chart.pieces().skip(3).map(|piece| piece.look).collect();
+    assert_eq!(looks, [PieceKind::PerhapsNoLeader, PieceKind::NoLeader, PieceKind::NoMajority]);
     assert_eq!(labels(&chart), ["12:00", "2026-01-02", "12:00", "2026-01-03", "12:00", "2026-01-04"]);
 }
 
@@ -94,8 +94,8 @@ fn labels_name_the_lengths_and_the_legend_only_what_the_log_has() {
     let chart = chart(&trace, span(&trace, DAY_S - 5, DAY_S + 5));
     let labels: Vec<_> = chart.pieces().filter_map(|piece| piece.label.as_deref()).collect();
     assert_eq!(labels, ["leads", "down (1.0 s)", "1.0 s", "at least 1.0 s"]);
-    let members = [Status::Leads, Status::Follows, Status::Down].map(Look::Member);
-    assert_eq!(chart.legend, [&members[..], &[Look::NoLeader, Look::PerhapsNoLeader]].concat());
+    let members = [Status::Leads, Status::Follows, Status::Down].map(PieceKind::Member);
+    assert_eq!(chart.legend, [&members[..], &[PieceKind::NoLeader, PieceKind::PerhapsNoLeader]].concat());
 }
 
 #[test]
@@ -139,7 +139,7 @@ fn thousands_of_changes_hide_no_rare_status() {
     let trace = trace_with(&changes);
     let pieces = &chart(&trace, trace.timelines[0].span).rows[0].pieces;
     assert!(pieces.len() < 3 * COLUMNS as usize, "{}", pieces.len());
-    assert!(pieces.iter().any(|piece| piece.look == Look::Member(Status::Down)));
+    assert!(pieces.iter().any(|piece| piece.look == PieceKind::Member(Status::Down)));
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::reign::{Reign, Successor, are_far_apart, patience_us};
 use super::testimony::{Claim, Testimony};
 use super::{Election, Gap, GapKind, Leadership, Length, Reason, Sign};
-use crate::event::{Cluster, Event, Ground, Kind, Message, Node, Role, Term, What};
+use crate::event::{Cluster, Event, Ground, Message, MessageKind, Node, Role, Term, What};
 use crate::read::Format;
 use crate::state::NodeState;
 use crate::trace::Trace;
@@ -537,8 +537,8 @@ fn with_failed(gap: Gap, campaigns: &[Campaign]) -> Gap {
 /// The role that a node has if it sends this message, and its term.
 fn role_of_sender(message: &Message) -> Option<(Role, Term)> {
     match message.kind {
-        Kind::Vote => Some((Role::Candidate, message.term?)),
-        Kind::Append | Kind::Snapshot => Some((Role::Leader, message.term?)),
+        MessageKind::Vote => Some((Role::Candidate, message.term?)),
+        MessageKind::Append | MessageKind::Snapshot => Some((Role::Leader, message.term?)),
         _ => None,
     }
 }

@@ -10,7 +10,9 @@ pub(crate) use certainty::{patience_us, step_down_us, timeout_us};
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::event::{Config, Connection, Event, Facts, Ground, Kind, Message, Node, Role, Term, What};
+use crate::event::{
+    Config, Connection, Event, Ground, LoggedFacts, Message, MessageKind, Node, Role, Term, What,
+};
 use crate::leadership::Reason;
 use crate::state::NodeState;
 use crate::trace::Trace;
@@ -194,7 +196,7 @@ impl Reign {
     }
 
     /// The leader writes a line that does not end its time.
-    fn go_on(&mut self, at: usize, facts: &Facts) {
+    fn go_on(&mut self, at: usize, facts: &LoggedFacts) {
         self.lines.push(at);
         self.refused = None;
         self.unrefuted = None;
@@ -231,13 +233,13 @@ impl Reign {
 
     /// A node sends or receives a message of the leader.
     pub(crate) fn hear(&mut self, trace: &Trace, at: usize, message: &Message) {
-        if let (Kind::TimeoutNow, None, Some(to)) = (&message.kind, message.from, message.to) {
+        if let (MessageKind::TimeoutNow, None, Some(to)) = (&message.kind, message.from, message.to) {
             self.unsigned_transfer = Some(Transfer { event: at, to });
         }
         if message.from != Some(self.leader) {
             return;
         }
-        if let (Kind::TimeoutNow, Some(to)) = (&message.kind, message.to) {
+        if let (MessageKind::TimeoutNow, Some(to)) = (&message.kind, message.to) {
             // Both nodes log the same request.
             let is_known =
                 self.transfer.is_some_and(|known| known.to == to && !are_far_apart(trace, known.event, at));
@@ -253,7 +255,7 @@ impl Reign {
     /// Whether the leader asks for votes again. A request from the election that it has won can arrive at any time,
     /// because the receiver can be frozen.
     fn is_new_request(&self, trace: &Trace, at: usize, message: &Message) -> bool {
-        if !trace.is_excerpt() || !matches!(message.kind, Kind::Vote | Kind::PreVote) {
+        if !trace.is_excerpt() || !matches!(message.kind, MessageKind::Vote | MessageKind::PreVote) {
             return false;
         }
         let first = &trace.events()[self.began];
@@ -271,7 +273,7 @@ impl Reign {
             return true;
         }
         match (&message.kind, message.term) {
-            (Kind::Vote, Some(asked)) => asked > led,
+            (MessageKind::Vote, Some(asked)) => asked > led,
             _ if last_term.is_some() || self.is_own => false,
             _ => are_far_apart(trace, self.began, at) || now.line == first.line,
         }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use serde_json::{Map, Value};
 
-use crate::event::{Config, Entry, Facts, Position, Role, Term, Vote, What};
+use crate::event::{Config, Entry, LoggedFacts, Position, Role, Term, Vote, What};
 use crate::read::json::{self, as_text};
 use crate::read::{Found, Problem, Records};
 
@@ -31,7 +31,7 @@ pub(crate) fn read(text: &str, out: &mut Records) -> Result<(), Problem> {
         _ => None,
     };
     let (states, lines) = states("state", 3).or_else(|| states("states", 2)).ok_or(Problem::Other)?;
-    let mut before: Vec<Facts> = Vec::new();
+    let mut before: Vec<LoggedFacts> = Vec::new();
     for (mut state, line) in states.into_iter().zip(lines) {
         out.line.number = line;
         if let Value::Array(numbered) = &mut state {
@@ -81,7 +81,7 @@ fn lines(text: &str, field: &str, outer: u32, depth: u32) -> Vec<u32> {
 }
 
 /// Adds an event for each node that has changed.
-fn compare(state: &Value, before: &mut Vec<Facts>, out: &mut Records) {
+fn compare(state: &Value, before: &mut Vec<LoggedFacts>, out: &mut Records) {
     // Each variable has a value for each node, or one variable has a record for each node.
     let terms = variable(state, TERM);
     let Some(nodes) = terms.or_else(|| records(state)) else { return };
@@ -99,7 +99,7 @@ fn compare(state: &Value, before: &mut Vec<Facts>, out: &mut Records) {
         );
         let node = out.node(name);
         if before.len() <= node.place() {
-            before.resize(node.place() + 1, Facts::default());
+            before.resize(node.place() + 1, LoggedFacts::default());
         }
         let old = std::mem::replace(&mut before[node.place()], facts.clone());
         if old != facts {
@@ -168,7 +168,7 @@ fn at<'a>(values: &'a Value, node: &str) -> Option<&'a Value> {
     values.get(node).or_else(|| values.get(node.parse::<usize>().ok()?.checked_sub(1)?))
 }
 
-fn facts<'a>(of: &dyn Fn(&[&str]) -> Option<&'a Value>, config: &Arc<Config>, out: &Records) -> Facts {
+fn facts<'a>(of: &dyn Fn(&[&str]) -> Option<&'a Value>, config: &Arc<Config>, out: &Records) -> LoggedFacts {
     let role = of(ROLE).and_then(|role| {
         let mut role = as_text(role.get("tag").unwrap_or(role)).to_string();
         role.make_ascii_lowercase();
@@ -198,7 +198,7 @@ fn facts<'a>(of: &dyn Fn(&[&str]) -> Option<&'a Value>, config: &Arc<Config>, ou
     let last = log
         .as_ref()
         .map(|log| Position { index: log.len() as u64, term: log.last().and_then(|entry| entry.term) });
-    Facts {
+    LoggedFacts {
         role,
         vote,
         last,
@@ -206,6 +206,6 @@ fn facts<'a>(of: &dyn Fn(&[&str]) -> Option<&'a Value>, config: &Arc<Config>, ou
         log: log.unwrap_or_default(),
         commit: of(COMMIT).and_then(json::unsigned),
         config: Some(Some(config.clone())),
-        ..Facts::default()
+        ..LoggedFacts::default()
     }
 }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use crate::event::{
-    Config, Entry, Facts, Kind, Message, MessageId, Node, NodeSet, Operation, Position, Request, Response,
-    Role, Term, Vote, What,
+    Config, Entry, LoggedFacts, Message, MessageId, MessageKind, Node, NodeSet, Operation, Position, Request,
+    Response, Role, Term, Vote, What,
 };
 use crate::format::VERSION;
 use crate::read::dropped::Loss;
@@ -39,7 +39,7 @@ impl ReadLine for Common {
         out.time_us = line.get("t", |time| json::micros(Some(time), self.unit_us));
         let node = out.node(&node);
         out.writer = Some(node);
-        let mut facts = Facts::default();
+        let mut facts = LoggedFacts::default();
         let what = match &*event {
             "send" | "receive" => {
                 let sends = *event == *"send";
@@ -189,14 +189,14 @@ impl<'a> Fields<'a> {
         self.line.get(field).is_some_and(Value::is_null)
     }
 
-    fn facts(&mut self, out: &mut Records) -> Facts {
+    fn facts(&mut self, out: &mut Records) -> LoggedFacts {
         let vote = match self.node("vote", out) {
             Some(candidate) => Some(Vote::For(candidate)),
             None if self.is_null("vote") || self.is_minus_one("vote") => Some(Vote::NotYet),
             None => None,
         };
         let config = self.get("config", |value| config(value, out)).map(Arc::new);
-        Facts {
+        LoggedFacts {
             cluster: self.opaque("cluster").map(|name| out.cluster(&name)),
             role: self.get("role", |role| Role::named(&role.as_str()?.to_ascii_lowercase())),
             term: self.get("term", term),
@@ -211,7 +211,7 @@ impl<'a> Fields<'a> {
                 let others = names(list)?.into_iter();
                 Some(others.fold(NodeSet::default(), |cut, other| cut.with(out.node(&other))))
             }),
-            ..Facts::default()
+            ..LoggedFacts::default()
         }
     }
 
@@ -219,7 +219,7 @@ impl<'a> Fields<'a> {
     fn message(&mut self, node: Node, sends: bool, out: &mut Records) -> (Message, usize) {
         let other = self.name(if sends { "to" } else { "from" }).map(|name| out.node(&name));
         let (from, to) = if sends { (Some(node), other) } else { (other, Some(node)) };
-        let kind = Kind::named(&self.name("type").unwrap_or_else(|| "?".into()));
+        let kind = MessageKind::named(&self.name("type").unwrap_or_else(|| "?".into()));
         let mut message = Message {
             previous: self.position("prev"),
             entries: self.entries("entries"),

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::event::{Event, Line, Node};
+use crate::event::{Event, FileLine, Node};
 use crate::read::{Notice, Problem, Records, Source};
 use crate::trace::Trace;
 
@@ -39,7 +39,7 @@ pub(super) enum Loss {
 /// One event or field that was left out.
 #[derive(Clone, Debug)]
 pub(super) struct Omission {
-    pub(super) line: Line,
+    pub(super) line: FileLine,
     loss: Loss,
     node: Option<Node>,
     field: Option<String>,
@@ -90,7 +90,7 @@ impl Dropped {
 /// So it can belong directly after the lines above it, or before any line below it.
 fn uncertain_from<'a>(omissions: impl Iterator<Item = &'a Omission>, events: &[Event]) -> Option<usize> {
     struct Hole {
-        line: Line,
+        line: FileLine,
         index: usize,
     }
     let mut first_holes = BTreeMap::new();

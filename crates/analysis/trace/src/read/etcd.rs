@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use crate::event::{Config, Entry, Facts, Kind, Message, Node, Position, Role, Term, Vote, What};
+use crate::event::{
+    Config, Entry, LoggedFacts, Message, MessageKind, Node, Position, Role, Term, Vote, What,
+};
 use crate::read::dropped::Loss;
 use crate::read::{Found, Problem, ReadLine, Records, json};
 
@@ -97,8 +99,8 @@ fn role(name: &Value) -> Option<Role> {
     }
 }
 
-fn facts(event: &Value, loading: bool, out: &mut Records) -> Facts {
-    let mut facts = Facts { last: json::position(event, &["log"], &[]), ..Facts::default() };
+fn facts(event: &Value, loading: bool, out: &mut Records) -> LoggedFacts {
+    let mut facts = LoggedFacts { last: json::position(event, &["log"], &[]), ..LoggedFacts::default() };
     if loading {
         return facts;
     }
@@ -125,7 +127,7 @@ fn message(msg: &Value, out: &mut Records) -> Result<Message, Problem> {
     let has_valid_answer = check(msg, &["reject"], |reject| json::boolean(reject).is_some(), out);
     if !has_valid_numbers || !has_valid_answer {
         // The defaults below would invent the content of this message.
-        return Ok(Message::new(Kind::Other(kind.into()), Some(from), Some(to), None));
+        return Ok(Message::new(MessageKind::Other(kind.into()), Some(from), Some(to), None));
     }
     let number = |name| json::number(msg, &[name]).unwrap_or(0);
     let index = number("index");
@@ -133,41 +135,41 @@ fn message(msg: &Value, out: &mut Records) -> Result<Message, Problem> {
     let accepted = json::boolean(&msg["reject"]) != Some(true);
     let position = Some(Position { index, term: Some(Term::new(number("logTerm"))) });
     let term = Some(Term::new(number("term")));
-    let mut message = Message::new(Kind::Other(kind.into()), Some(from), Some(to), term);
+    let mut message = Message::new(MessageKind::Other(kind.into()), Some(from), Some(to), term);
     match kind {
         "MsgVote" => {
-            message.kind = Kind::Vote;
+            message.kind = MessageKind::Vote;
             message.last = position;
         }
         "MsgPreVote" => {
-            message.kind = Kind::PreVote;
+            message.kind = MessageKind::PreVote;
             message.last = position;
         }
         "MsgVoteResp" => {
-            message.kind = Kind::VoteResponse;
+            message.kind = MessageKind::VoteResponse;
             message.ok = Some(accepted);
         }
         "MsgPreVoteResp" => {
-            message.kind = Kind::PreVoteResponse;
+            message.kind = MessageKind::PreVoteResponse;
             message.ok = Some(accepted);
         }
         "MsgApp" | "MsgHeartbeat" => {
-            message.kind = Kind::Append;
+            message.kind = MessageKind::Append;
             message.previous = if kind == "MsgApp" { position } else { None };
             message.commit = Some(number("commit"));
             let indexes = index.saturating_add(1)..=index.saturating_add(entries.min(ENTRIES_MAX));
             message.entries = Some(indexes.map(|index| Entry { index, term: None, value: None }).collect());
         }
         "MsgAppResp" => {
-            message.kind = Kind::AppendResponse;
+            message.kind = MessageKind::AppendResponse;
             message.ok = Some(accepted);
             message.matched = accepted.then_some(index);
         }
-        "MsgHeartbeatResp" => message.kind = Kind::AppendResponse,
-        "MsgTimeoutNow" => message.kind = Kind::TimeoutNow,
+        "MsgHeartbeatResp" => message.kind = MessageKind::AppendResponse,
+        "MsgTimeoutNow" => message.kind = MessageKind::TimeoutNow,
         // Here `entries` is the index of the last entry in the snapshot.
         "MsgSnap" => {
-            message.kind = Kind::Snapshot;
+            message.kind = MessageKind::Snapshot;
             message.last = Some(Position { index: entries, term: None });
         }
         _ => {}

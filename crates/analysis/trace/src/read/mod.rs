@@ -27,7 +27,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use crate::event::{Cluster, Facts, Line, Message, Node, What};
+use crate::event::{Cluster, FileLine, LoggedFacts, Message, Node, What};
 use crate::names::Names;
 use crate::read::phrases::Phrases;
 use crate::read::production::{
@@ -188,11 +188,11 @@ impl Found {
 /// An event before it becomes part of the trace.
 #[derive(Clone, Debug)]
 pub(crate) struct Record {
-    pub(crate) line: Line,
+    pub(crate) line: FileLine,
     pub(crate) time_us: Option<u64>,
     pub(crate) node: Node,
     pub(crate) what: Found,
-    pub(crate) facts: Facts,
+    pub(crate) facts: LoggedFacts,
 }
 
 /// The result of a reader so far.
@@ -233,7 +233,7 @@ pub(crate) struct Records {
     lease_complaints: Vec<lease::Complaint>,
     nicknames: Vec<Nickname>,
     /// The line that is being read.
-    pub(crate) line: Line,
+    pub(crate) line: FileLine,
     pub(crate) time_us: Option<u64>,
     /// The node of the present line, if the reader has found it.
     writer: Option<Node>,
@@ -309,15 +309,15 @@ impl Records {
     }
 
     /// Adds an event for the present line. Returns its facts, so that the reader can add more.
-    fn push(&mut self, node: Node, what: Found) -> &mut Facts {
-        let facts = Facts { cluster: self.cluster, ..Facts::default() };
+    fn push(&mut self, node: Node, what: Found) -> &mut LoggedFacts {
+        let facts = LoggedFacts { cluster: self.cluster, ..LoggedFacts::default() };
         self.list.push(Record { line: self.line, time_us: self.time_us, node, what, facts });
         let last = self.list.len() - 1;
         &mut self.list[last].facts
     }
 
     /// Adds an event for a sent or received message that has no name in the log.
-    fn message(&mut self, sends: bool, message: Message) -> &mut Facts {
+    fn message(&mut self, sends: bool, message: Message) -> &mut LoggedFacts {
         let node = if sends { message.from } else { message.to };
         let number = self.unnamed(&message);
         self.push(node.unwrap_or(Node(0)), Found::message(sends, message, number))
@@ -585,7 +585,7 @@ fn read_files(files: &[File<'_>], own: &Arc<Phrases>, are_several: bool, out: &m
     let mut ignored = 0;
     let mut earlier = None;
     for &File { number, source, format } in files {
-        out.line = Line { file: number, number: 0 };
+        out.line = FileLine { file: number, number: 0 };
         out.time_us = None;
         out.cluster = None;
         out.clock = Clock::default();

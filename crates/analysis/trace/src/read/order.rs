@@ -7,7 +7,7 @@
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
-use crate::event::{Kind, Message};
+use crate::event::{Message, MessageKind};
 use crate::read::{Format, Found, Notice, Record, Records};
 
 /// A larger step back in time means that the clock was set, or that another part of the file begins.
@@ -88,7 +88,7 @@ fn in_turn(records: &[Record], messages: usize, slack_us: Option<u64>) -> Vec<De
 /// refusal proves nothing: its line has the term of the voter, and the request can be from any earlier term.
 fn votes(records: &[Record], messages: usize) -> Vec<Delivery> {
     let is_granted = |message: &Message| {
-        message.kind == Kind::VoteResponse && message.ok == Some(true) && message.term.is_some()
+        message.kind == MessageKind::VoteResponse && message.ok == Some(true) && message.term.is_some()
     };
     let is_granted_in_line = |place: usize| {
         records.get(place + 1).is_some_and(|next| {
@@ -101,11 +101,12 @@ fn votes(records: &[Record], messages: usize) -> Vec<Delivery> {
     let mut last_received = vec![None; messages];
     for (place, record) in records.iter().enumerate() {
         match &record.what {
-            Found::Sent(message, number) if message.kind == Kind::Vote || is_granted(message) => {
+            Found::Sent(message, number) if message.kind == MessageKind::Vote || is_granted(message) => {
                 first_sent[*number].get_or_insert(place);
             }
             Found::Received(message, number)
-                if is_granted(message) || (message.kind == Kind::Vote && is_granted_in_line(place)) =>
+                if is_granted(message)
+                    || (message.kind == MessageKind::Vote && is_granted_in_line(place)) =>
             {
                 last_received[*number] = Some(place);
             }

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use crate::event::{Line, Role};
+use crate::event::{FileLine, Role};
 use crate::read::unpack::lines;
 use crate::read::{Record, Records};
 
@@ -43,7 +43,7 @@ pub struct Unread {
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Skipped {
-    pub(super) line: Line,
+    pub(super) line: FileLine,
     time_us: Option<u64>,
     /// The number of events that were read before it.
     events: usize,

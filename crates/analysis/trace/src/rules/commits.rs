@@ -2,14 +2,14 @@
 
 use recraft_i18n::t;
 
-use crate::event::{Entry, Kind, Node, Role, Term, What};
+use crate::event::{Entry, MessageKind, Node, Role, Term, What};
 use crate::rules::{Checker, Link, Memory, Rule, Seen, Step};
 
 impl Checker {
     pub(super) fn check_log(&mut self, step: &Step<'_>) {
         if let What::Sent(id) = step.event.what {
             let message = step.trace.message(id);
-            if let (Kind::AppendResponse, Some(true), Some(matched)) =
+            if let (MessageKind::AppendResponse, Some(true), Some(matched)) =
                 (&message.kind, message.ok, message.matched)
             {
                 let memory = &mut self.memories[step.node.place()];
@@ -21,7 +21,7 @@ impl Checker {
             // A leader sends its commit index together with entries.
             let state = &self.nodes[step.node.place()];
             let leads = state.role == Some(Role::Leader) && state.term == message.term;
-            if let (Kind::Append, Some(_), Some(commit), true, false) =
+            if let (MessageKind::Append, Some(_), Some(commit), true, false) =
                 (&message.kind, message.previous, message.commit, leads, step.trace.complete)
             {
                 self.check_counted(commit, step);

@@ -2,7 +2,7 @@
 
 use recraft_i18n::t;
 
-use crate::event::{Kind, Node, Position, Role, Term, Vote, What};
+use crate::event::{MessageKind, Node, Position, Role, Term, Vote, What};
 use crate::rules::{Checker, Rule, Seen, Step};
 
 impl Checker {
@@ -12,19 +12,21 @@ impl Checker {
             let message = step.trace.message(id);
             let sent = matches!(step.event.what, What::Sent(_));
             match (&message.kind, message.term) {
-                (Kind::Vote, Some(term)) if message.last.is_some() => {
+                (MessageKind::Vote, Some(term)) if message.last.is_some() => {
                     if let Some(node) = message.from {
                         let seen = Seen { node, event: step.at };
                         self.candidates.entry((None, term, node)).or_insert(seen);
                     }
                 }
-                (Kind::VoteResponse, Some(term)) if sent && message.ok == Some(true) => {
+                (MessageKind::VoteResponse, Some(term)) if sent && message.ok == Some(true) => {
                     if let Some(candidate) = message.to {
                         self.check_vote(candidate, term, step);
                     }
                 }
                 // Only leaders send these messages.
-                (Kind::Append | Kind::Snapshot, Some(term)) if sent => self.check_leader(term, step),
+                (MessageKind::Append | MessageKind::Snapshot, Some(term)) if sent => {
+                    self.check_leader(term, step)
+                }
                 _ => {}
             }
         }

@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use crate::event::{Cluster, Config, Entry, Event, Ground, Kind, Node, Role, Term, What};
+use crate::event::{Cluster, Config, Entry, Event, Ground, MessageKind, Node, Role, Term, What};
 use crate::state::{Edit, NodeState};
 use crate::trace::Trace;
 
@@ -369,7 +369,7 @@ impl Checker {
         let What::Received(id) = step.event.what else { return };
         let message = step.trace.message(id);
         self.memories[step.node.place()].unclear |= message.from.is_none();
-        if let (Kind::VoteResponse | Kind::AppendResponse, Some(true), Some(from), Some(term)) =
+        if let (MessageKind::VoteResponse | MessageKind::AppendResponse, Some(true), Some(from), Some(term)) =
             (&message.kind, message.ok, message.from, message.term)
         {
             let matched = message.matched.unwrap_or(0);

@@ -6,7 +6,7 @@ use super::group::{Group, Timed};
 use super::lives::Lives;
 use super::span::touching;
 use super::{CLOSE_US, Span, joined};
-use crate::event::{Connection, Kind, Miss, Node, Role, What};
+use crate::event::{Connection, MessageKind, Miss, Node, Role, What};
 use crate::leadership::LATE_US;
 use crate::read::System;
 
@@ -132,7 +132,7 @@ struct Reader<'a> {
 
 impl Complaints {
     pub(super) fn of(group: &Group<'_>, lives: &Lives) -> Self {
-        let is_response = |timed: &Timed<'_>| matches!(timed.event.what, What::Received(id) if matches!(group.trace.message(id).kind, Kind::VoteResponse | Kind::PreVoteResponse));
+        let is_response = |timed: &Timed<'_>| matches!(timed.event.what, What::Received(id) if matches!(group.trace.message(id).kind, MessageKind::VoteResponse | MessageKind::PreVoteResponse));
         let mut reader = Reader {
             group,
             lives,
@@ -178,7 +178,7 @@ impl Reader<'_> {
             }
             What::Sent(id) => {
                 let message = self.group.trace.message(id);
-                if let (Kind::Vote | Kind::PreVote, Some(peer)) = (&message.kind, message.to)
+                if let (MessageKind::Vote | MessageKind::PreVote, Some(peer)) = (&message.kind, message.to)
                     && self.logs_responses
                 {
                     self.request(link(peer), timed);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::group::{Group, Timed};
 use super::lives::Lives;
 use super::{CLOSE_US, Span, WithoutLeader};
-use crate::event::{Connection, Event, Ground, Kind, Node, Role, What};
+use crate::event::{Connection, Event, Ground, MessageKind, Node, Role, What};
 use crate::leadership::{GapKind, LATE_US, Reason, Tenure, timeout_us};
 
 /// A time in which one member leads.
@@ -210,7 +210,7 @@ impl Era<'_> {
             let message = self.group.trace.message_at(timed.at);
             timed.time_us.abs_diff(end.time_us) <= LATE_US
                 && message.is_some_and(|message| {
-                    message.kind == Kind::TimeoutNow && message.from == Some(self.leader)
+                    message.kind == MessageKind::TimeoutNow && message.from == Some(self.leader)
                 })
         };
         stops || self.events.iter().any(hands_over)

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::group::{Group, Timed};
 use super::{CLOSE_US, MemberList, Span};
-use crate::event::{Kind, Node, What};
+use crate::event::{MessageKind, Node, What};
 use crate::leadership::LATE_US;
 
 /// The members from each of these moments on. Before the first list, they are unknown.
@@ -99,7 +99,7 @@ fn asked_for_votes(group: &Group<'_>) -> Option<MemberList> {
     for &Timed { time_us, event, .. } in &group.events {
         let What::Sent(id) = event.what else { continue };
         let message = group.trace.message(id);
-        if let (Kind::Vote | Kind::PreVote, Some(peer)) = (&message.kind, message.to) {
+        if let (MessageKind::Vote | MessageKind::PreVote, Some(peer)) = (&message.kind, message.to) {
             let voters = asked.entry(event.node).or_default();
             voters.extend([event.node, peer]);
             if voters.len() == group.members.len() {

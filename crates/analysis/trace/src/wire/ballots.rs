@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use crate::event::{Kind, Message, Node, NodeSet, Term, What};
+use crate::event::{Message, MessageKind, Node, NodeSet, Term, What};
 use crate::leadership::Gap;
 use crate::trace::Trace;
 
@@ -53,7 +53,7 @@ fn ballots_in(trace: &Trace, events: Range<usize>) -> Vec<Ballot> {
             _ => continue,
         };
         // A Pre-Vote names a term that its sender has not reached.
-        if matches!(message.kind, Kind::PreVote | Kind::PreVoteResponse) {
+        if matches!(message.kind, MessageKind::PreVote | MessageKind::PreVoteResponse) {
             continue;
         }
         let term = message.term.unwrap_or_default();
@@ -64,17 +64,19 @@ fn ballots_in(trace: &Trace, events: Range<usize>) -> Vec<Ballot> {
             }
         }
         match message.kind {
-            Kind::Vote if is_sent && term == known[node.place()] && !places.contains_key(&(node, term)) => {
+            MessageKind::Vote
+                if is_sent && term == known[node.place()] && !places.contains_key(&(node, term)) =>
+            {
                 places.insert((node, term), ballots.len());
                 open[node.place()] = Some(ballots.len());
                 ballots.push(Ballot::new(node, term, at));
             }
-            Kind::VoteResponse if !is_sent => {
+            MessageKind::VoteResponse if !is_sent => {
                 if let Some(place) = open[node.place()] {
                     ballots[place].count(trace, message, at);
                 }
             }
-            Kind::Append | Kind::Snapshot if is_sent => {
+            MessageKind::Append | MessageKind::Snapshot if is_sent => {
                 if let Some(&place) = places.get(&(node, term)) {
                     ballots[place].led.get_or_insert(at);
                 }

@@ -5,7 +5,7 @@
 
 use serde_json::Value;
 
-use crate::event::{Entry, Kind, Message, MessageId, Node, Position, Term};
+use crate::event::{Entry, Message, MessageId, MessageKind, Node, Position, Term};
 use crate::log::Log;
 use crate::names::Names;
 use crate::read::json::as_text;
@@ -76,7 +76,7 @@ impl Missing {
 #[derive(Clone, Debug)]
 struct Call {
     number: MessageId,
-    response: Kind,
+    response: MessageKind,
     term: Option<Term>,
     until: Option<u64>,
 }
@@ -125,10 +125,10 @@ impl Dialect {
         body: &Value,
         number: usize,
     ) -> Message {
-        let other = match Kind::named(&fields::clipped(&envelope.name)) {
-            other @ Kind::Other(_) => other,
+        let other = match MessageKind::named(&fields::clipped(&envelope.name)) {
+            other @ MessageKind::Other(_) => other,
             // In a file, it must not look like a message that is understood.
-            _ => Kind::Other(format!("“{}”", fields::clipped(&envelope.name)).into()),
+            _ => MessageKind::Other(format!("“{}”", fields::clipped(&envelope.name)).into()),
         };
         let mut message = Message::new(other.clone(), Some(from), Some(to), None);
         message.own = Some(fields::own_words(&envelope.name, body));
@@ -156,9 +156,9 @@ impl Dialect {
             return Message { own, is_unclear: true, ..Message::new(other, from, to, term) };
         }
         let response = match message.kind {
-            Kind::Vote => Kind::VoteResponse,
-            Kind::PreVote => Kind::PreVoteResponse,
-            Kind::Append | Kind::Snapshot => Kind::AppendResponse,
+            MessageKind::Vote => MessageKind::VoteResponse,
+            MessageKind::PreVote => MessageKind::PreVoteResponse,
+            MessageKind::Append | MessageKind::Snapshot => MessageKind::AppendResponse,
             _ => return message,
         };
         if let Some(id) = &envelope.id {
@@ -235,7 +235,7 @@ impl Dialect {
     fn snapshot(&self, message: &mut Message, fields: &Fields<'_>) -> bool {
         let last = fields.snapshot().or_else(|| fields.last());
         let Some(index) = last.and_then(|last| self.index(last)) else { return false };
-        message.kind = Kind::Snapshot;
+        message.kind = MessageKind::Snapshot;
         message.until = Some(index);
         message.last = Some(Position { index, term: None });
         true
@@ -246,7 +246,7 @@ impl Dialect {
         let says_pre =
             |name: &str, value: &Value| is_set(value) && name.trim_start_matches("is").starts_with("pre");
         if name.contains("prevote") || name.starts_with("pre") || fields.any(&says_pre) {
-            message.kind = Kind::PreVote;
+            message.kind = MessageKind::PreVote;
         } else {
             // This can be a Pre-Vote under another name, in which a node may vote twice.
             let has_kinds =
@@ -254,7 +254,7 @@ impl Dialect {
             if has_kinds || self.vote_name.get_or_insert_with(|| name.to_owned()) != name {
                 return false;
             }
-            message.kind = Kind::Vote;
+            message.kind = MessageKind::Vote;
         }
         self.end_of_log(message, fields);
         true
@@ -292,7 +292,7 @@ impl Dialect {
         if self.sent.len() <= leader {
             self.sent.resize_with(leader + 1, Default::default);
         }
-        message.kind = Kind::Append;
+        message.kind = MessageKind::Append;
         // Heartbeats often have fields that the program has not filled in, so only entries show where a log begins.
         if self.empty_previous.is_none() && is_at_start && !entries.is_empty() {
             self.empty_previous = previous;
@@ -379,13 +379,13 @@ fn unpaired_response(message: &mut Message, fields: &Fields<'_>, name: &str) -> 
     let has = |parts: &[&str]| fields.any(&|name, value| value.is_boolean() && has_any(name, parts));
     message.ok = fields.ok();
     message.kind = if name.contains("prevote") || name.starts_with("pre") {
-        Kind::PreVoteResponse
+        MessageKind::PreVoteResponse
     } else if has(&["prevote"]) {
         return false;
     } else if name.contains("vote") || has(&["vote", "grant"]) {
-        Kind::VoteResponse
+        MessageKind::VoteResponse
     } else if has_any(name, &["append", "entries", "replicat", "heartbeat", "snapshot"]) {
-        Kind::AppendResponse
+        MessageKind::AppendResponse
     } else {
         return false;
     };

@@ -3,7 +3,7 @@
 //! Programs write messages late, and send them again. So a message that shows the past changes nothing. A follower
 //! never shows its commit index.
 
-use crate::event::{Entry, Facts, Kind, Message, Node, Position, Role, Term, Vote};
+use crate::event::{Entry, LoggedFacts, Message, MessageKind, Node, Position, Role, Term, Vote};
 use crate::log::Log;
 use crate::state::NodeState;
 
@@ -20,8 +20,8 @@ impl Picture {
         sender: &NodeState,
         message: &Message,
         request: Option<&Message>,
-    ) -> Facts {
-        let mut facts = Facts::default();
+    ) -> LoggedFacts {
+        let mut facts = LoggedFacts::default();
         let (Some(from), Some(to), Some(term)) = (message.from, message.to, message.term_of_sender(request))
         else {
             return facts;
@@ -32,24 +32,26 @@ impl Picture {
         }
         let is_granted = message.ok == Some(true) && request.is_none_or(|request| request.term == Some(term));
         match message.kind {
-            Kind::Vote if is_new => {
+            MessageKind::Vote if is_new => {
                 facts.role = Some(Role::Candidate);
                 facts.vote = Some(Vote::For(from));
                 facts.last = message.last;
             }
-            Kind::Append | Kind::Snapshot => self.lead(from, term, sender, message, &mut facts),
-            Kind::VoteResponse if is_granted => {
+            MessageKind::Append | MessageKind::Snapshot => self.lead(from, term, sender, message, &mut facts),
+            MessageKind::VoteResponse if is_granted => {
                 facts.role = Some(Role::Follower);
                 facts.vote = Some(Vote::For(to));
             }
-            Kind::AppendResponse if is_granted => {
+            MessageKind::AppendResponse if is_granted => {
                 facts.role = Some(Role::Follower);
                 facts.leader = Some(to);
                 if let Some(until) = request.and_then(|request| request.until) {
                     self.copy_from_leader(to, term, &sender.log, until, &mut facts);
                 }
             }
-            Kind::VoteResponse | Kind::AppendResponse if is_new => facts.role = Some(Role::Follower),
+            MessageKind::VoteResponse | MessageKind::AppendResponse if is_new => {
+                facts.role = Some(Role::Follower)
+            }
             _ => return facts,
         }
         facts.term = Some(term);
@@ -57,7 +59,14 @@ impl Picture {
     }
 
     /// A leader has the entries that it sends, and the one before them.
-    fn lead(&mut self, leader: Node, term: Term, sender: &NodeState, message: &Message, facts: &mut Facts) {
+    fn lead(
+        &mut self,
+        leader: Node,
+        term: Term,
+        sender: &NodeState,
+        message: &Message,
+        facts: &mut LoggedFacts,
+    ) {
         if self.leaders.len() <= leader.place() {
             self.leaders.resize_with(leader.place() + 1, Default::default);
         }
@@ -78,7 +87,7 @@ impl Picture {
     }
 
     /// A success proves that the follower has the log of the leader up to `until`.
-    fn copy_from_leader(&self, leader: Node, term: Term, own: &Log, until: u64, facts: &mut Facts) {
+    fn copy_from_leader(&self, leader: Node, term: Term, own: &Log, until: u64, facts: &mut LoggedFacts) {
         let Some((_, log)) = self.leaders.get(leader.place()).filter(|(latest, _)| *latest == term) else {
             return;
         };

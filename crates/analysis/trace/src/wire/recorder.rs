@@ -6,8 +6,8 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use crate::event::{
-    Config, Event, Facts, Kind, Line, MessageId, Node, NodeSet, Operation, Position, Request, Response, Role,
-    What,
+    Config, Event, FileLine, LoggedFacts, MessageId, MessageKind, Node, NodeSet, Operation, Position,
+    Request, Response, Role, What,
 };
 use crate::format::{self, Header, VERSION};
 use crate::leadership::Leadership;
@@ -36,11 +36,11 @@ impl Recorder {
         trace.restore([names.clone(), names, Vec::new()], Vec::new(), Vec::new(), Leadership::default());
         let mut recorder =
             Self { trace, dialect: Dialect::of_fresh_cluster(), checker: Checker::default(), now_us: 0 };
-        let start = Facts {
+        let start = LoggedFacts {
             role: Some(Role::Follower),
             last: Some(Position { index: 0, term: None }),
             config: Some(Some(Arc::new(Config { voters: voters.clone(), ..Config::default() }))),
-            ..Facts::default()
+            ..LoggedFacts::default()
         };
         for node in voters {
             recorder.add(node, What::Changed, start.clone());
@@ -65,9 +65,9 @@ impl Recorder {
         self.checker.findings()
     }
 
-    fn add(&mut self, node: Node, what: What, facts: Facts) {
+    fn add(&mut self, node: Node, what: What, facts: LoggedFacts) {
         // The header is the first line.
-        let line = Line { file: 0, number: self.trace.events().len() as u32 + 2 };
+        let line = FileLine { file: 0, number: self.trace.events().len() as u32 + 2 };
         self.trace.record(Event { line, time_us: Some(self.now_us), node, what, facts });
     }
 
@@ -75,41 +75,41 @@ impl Recorder {
         let message = self.dialect.read(from, to, envelope, body, self.trace.messages().len());
         self.trace.index_shift = self.dialect.index_shift();
         let id = self.trace.add_message(message);
-        self.add(from, What::Sent(id), Facts::default());
+        self.add(from, What::Sent(id), LoggedFacts::default());
         id
     }
 
     /// Call this before the receiver can read the message.
     pub fn deliver(&mut self, id: MessageId) {
-        self.add(self.trace.message(id).to.unwrap_or_default(), What::Received(id), Facts::default());
+        self.add(self.trace.message(id).to.unwrap_or_default(), What::Received(id), LoggedFacts::default());
     }
 
     pub fn lose(&mut self, id: MessageId) {
-        self.add(self.trace.message(id).from.unwrap_or_default(), What::Lost(id), Facts::default());
+        self.add(self.trace.message(id).from.unwrap_or_default(), What::Lost(id), LoggedFacts::default());
     }
 
     pub fn crash(&mut self, node: Node) {
-        self.add(node, What::Crashed, Facts::default());
+        self.add(node, What::Crashed, LoggedFacts::default());
     }
 
     pub fn restart(&mut self, node: Node) {
-        self.add(node, What::Restarted, Facts::default());
+        self.add(node, What::Restarted, LoggedFacts::default());
     }
 
     /// From now on, the messages of this node do not reach these others.
     pub fn cut(&mut self, node: Node, others: NodeSet) {
         if self.trace.last_state().nodes[node.place()].cut != others {
-            self.add(node, What::Changed, Facts { cut: Some(others), ..Facts::default() });
+            self.add(node, What::Changed, LoggedFacts { cut: Some(others), ..LoggedFacts::default() });
         }
     }
 
     /// Each value must be written only once.
     pub fn request(&mut self, node: Node, request: Request) {
-        self.add(node, What::Asked(request.into()), Facts::default());
+        self.add(node, What::Asked(request.into()), LoggedFacts::default());
     }
 
     pub fn response(&mut self, node: Node, response: Response) {
-        self.add(node, What::Answered(response.into()), Facts::default());
+        self.add(node, What::Answered(response.into()), LoggedFacts::default());
     }
 
     /// Writes the first `events` events.
@@ -134,14 +134,17 @@ impl Recorder {
         out.flush()
     }
 
-    fn line(&self, event: &Event) -> format::Line {
+    fn line(&self, event: &Event) -> format::EventRecord {
         let name = |node: Node| self.trace.nodes()[node.place()].clone();
         let id = |id: MessageId| Arc::from(id.0.to_string());
-        let of = |kind| format::Line { t: event.time_us, ..format::Line::new(name(event.node), kind) };
+        let of = |kind| format::EventRecord {
+            t: event.time_us,
+            ..format::EventRecord::new(name(event.node), kind)
+        };
         match &event.what {
             What::Sent(sent) => {
                 let message = self.trace.message(*sent);
-                format::Line {
+                format::EventRecord {
                     id: Some(id(*sent)),
                     to: message.to.map(name),
                     kind: Some(kind_name(&message.kind)),
@@ -155,13 +158,17 @@ impl Recorder {
                     in_reply_to: message.request.map(id),
                     unclear: message.is_unclear,
                     own: message.own.clone(),
-                    ..of(format::Kind::Send)
+                    ..of(format::EventKind::Send)
                 }
             }
-            What::Received(message) => format::Line { id: Some(id(*message)), ..of(format::Kind::Receive) },
-            What::Lost(message) => format::Line { id: Some(id(*message)), ..of(format::Kind::Lose) },
-            What::Crashed => of(format::Kind::Crash),
-            What::Restarted => of(format::Kind::Restart),
+            What::Received(message) => {
+                format::EventRecord { id: Some(id(*message)), ..of(format::EventKind::Receive) }
+            }
+            What::Lost(message) => {
+                format::EventRecord { id: Some(id(*message)), ..of(format::EventKind::Lose) }
+            }
+            What::Crashed => of(format::EventKind::Crash),
+            What::Restarted => of(format::EventKind::Restart),
             What::Asked(request) => {
                 let (op, value) = match &request.operation {
                     Operation::Read => ("read".into(), None),
@@ -171,51 +178,51 @@ impl Recorder {
                     Operation::Other(name) => (name.clone(), None),
                 };
                 let Request { client, id, key, .. } = (**request).clone();
-                format::Line {
+                format::EventRecord {
                     client: Some(client),
                     request: Some(id),
                     key,
                     op: Some(op),
                     value,
-                    ..of(format::Kind::Request)
+                    ..of(format::EventKind::Request)
                 }
             }
             What::Answered(response) => {
                 let Response { client, id, ok, value } = (**response).clone();
-                format::Line {
+                format::EventRecord {
                     client: Some(client),
                     request: Some(id),
                     ok,
                     value,
-                    ..of(format::Kind::Response)
+                    ..of(format::EventKind::Response)
                 }
             }
             What::Changed | What::Noted => {
                 let voters = self.trace.nodes().to_vec();
                 let config =
                     format::Config { voters, outgoing: Vec::new(), learners: Vec::new(), quorum: None };
-                format::Line {
+                format::EventRecord {
                     role: event.facts.role,
                     last: event.facts.last,
                     config: if event.facts.config.is_some() { Some(Some(config)) } else { None },
                     cut: event.facts.cut.map(|cut| cut.nodes().map(name).collect()),
-                    ..of(format::Kind::State)
+                    ..of(format::EventKind::State)
                 }
             }
         }
     }
 }
 
-fn kind_name(kind: &Kind) -> Arc<str> {
+fn kind_name(kind: &MessageKind) -> Arc<str> {
     match kind {
-        Kind::Vote => "vote".into(),
-        Kind::VoteResponse => "vote-response".into(),
-        Kind::PreVote => "pre-vote".into(),
-        Kind::PreVoteResponse => "pre-vote-response".into(),
-        Kind::Append => "append".into(),
-        Kind::AppendResponse => "append-response".into(),
-        Kind::Snapshot => "snapshot".into(),
-        Kind::TimeoutNow => "timeout-now".into(),
-        Kind::Other(name) => name.clone(),
+        MessageKind::Vote => "vote".into(),
+        MessageKind::VoteResponse => "vote-response".into(),
+        MessageKind::PreVote => "pre-vote".into(),
+        MessageKind::PreVoteResponse => "pre-vote-response".into(),
+        MessageKind::Append => "append".into(),
+        MessageKind::AppendResponse => "append-response".into(),
+        MessageKind::Snapshot => "snapshot".into(),
+        MessageKind::TimeoutNow => "timeout-now".into(),
+        MessageKind::Other(name) => name.clone(),
     }
 }

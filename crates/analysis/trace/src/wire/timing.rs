@@ -1,6 +1,6 @@
 //! The times between the events of a trace. No verdict rests on them, only questions and explanations.
 
-use crate::event::{Kind, Node, What};
+use crate::event::{MessageKind, Node, What};
 use crate::trace::Trace;
 
 /// The shortest election timeout that the Raft paper recommends.
@@ -25,7 +25,7 @@ pub(crate) fn still_hears(trace: &Trace, node: Node, leader: Node, events: std::
     for at in events.rev() {
         let Some(message) = trace.message_at(at) else { continue };
         let is_from_leader = message.from == Some(leader) && message.to == Some(node);
-        if !is_from_leader || !matches!(message.kind, Kind::Append | Kind::Snapshot) {
+        if !is_from_leader || !matches!(message.kind, MessageKind::Append | MessageKind::Snapshot) {
             continue;
         }
         match trace.events()[at].what {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use recraft_i18n::punctuation::signs;
 use recraft_i18n::{t, tn};
 
-use crate::event::{Cause, Connection, Event, Kind, Node, What};
+use crate::event::{Cause, Connection, Event, MessageKind, Node, What};
 use crate::read::Notice;
 use crate::timeline::{Bar, REPEAT_US, Status};
 use crate::trace::Trace;
@@ -68,7 +68,9 @@ impl Evidence {
                 }
                 What::Sent(id) if at >= from && has_time_left => {
                     let message = trace.message(id);
-                    if let (Kind::Vote | Kind::PreVote, Some(peer)) = (&message.kind, message.to) {
+                    if let (MessageKind::Vote | MessageKind::PreVote, Some(peer)) =
+                        (&message.kind, message.to)
+                    {
                         evidence.asked.insert(Link { node: event.node, peer });
                     }
                 }

@@ -3,7 +3,7 @@
 use recraft_i18n::punctuation::{signs, two_sentences, with_colon};
 use recraft_i18n::{t, tn};
 
-use crate::event::{Kind, Message, MessageId, Node, NodeSet, Operation, Request, Response, What};
+use crate::event::{Message, MessageId, MessageKind, Node, NodeSet, Operation, Request, Response, What};
 use crate::rules::{Broken, Rule};
 use crate::trace::Trace;
 use crate::{wire, words};
@@ -47,8 +47,12 @@ fn ends<'a>(trace: &'a Trace, message: &Message) -> (&'a str, &'a str) {
 /// A response is not called a vote or an acknowledgement unless it is one.
 fn name(message: &Message) -> String {
     match message.kind {
-        Kind::VoteResponse | Kind::AppendResponse if message.ok == Some(false) => t!("a refusal").into(),
-        Kind::VoteResponse | Kind::AppendResponse if message.ok.is_none() => t!("a response").into(),
+        MessageKind::VoteResponse | MessageKind::AppendResponse if message.ok == Some(false) => {
+            t!("a refusal").into()
+        }
+        MessageKind::VoteResponse | MessageKind::AppendResponse if message.ok.is_none() => {
+            t!("a response").into()
+        }
         _ => words::message(&message.kind),
     }
 }
@@ -60,21 +64,25 @@ fn sent(trace: &Trace, message: &Message) -> String {
     let own = |index| trace.own_index(index);
     let acknowledged = request.and_then(|request| request.until).filter(|until| *until > 0);
     match (&message.kind, message.ok, message.last, acknowledged) {
-        (Kind::Vote, _, Some(last), _) if last.index > 0 => t!(
+        (MessageKind::Vote, _, Some(last), _) if last.index > 0 => t!(
             "{node} asks {to} for a vote in term {term}, with a log that ends with entry {last}",
             node,
             to,
             term,
             last = own(last.index)
         ),
-        (Kind::Vote, ..) => t!("{node} asks {to} for a vote in term {term}", node, to, term),
-        (Kind::VoteResponse, Some(true), ..) => t!("{node} votes for {to} in term {term}", node, to, term),
-        (Kind::VoteResponse, Some(false), ..) => t!("{node} refuses to vote for {to}", node, to),
-        (Kind::AppendResponse, Some(true), _, Some(until)) => {
+        (MessageKind::Vote, ..) => t!("{node} asks {to} for a vote in term {term}", node, to, term),
+        (MessageKind::VoteResponse, Some(true), ..) => {
+            t!("{node} votes for {to} in term {term}", node, to, term)
+        }
+        (MessageKind::VoteResponse, Some(false), ..) => t!("{node} refuses to vote for {to}", node, to),
+        (MessageKind::AppendResponse, Some(true), _, Some(until)) => {
             t!("{node} acknowledges entries up to {last} to {to}", node, last = own(until), to)
         }
-        (Kind::AppendResponse, Some(false), ..) => t!("{node} refuses an AppendEntries of {to}", node, to),
-        (Kind::Append, ..) => {
+        (MessageKind::AppendResponse, Some(false), ..) => {
+            t!("{node} refuses an AppendEntries of {to}", node, to)
+        }
+        (MessageKind::Append, ..) => {
             let count = message.count();
             let last = own(message.until.unwrap_or(0));
             let sends = match count {
@@ -94,7 +102,7 @@ fn sent(trace: &Trace, message: &Message) -> String {
                 None => sends,
             }
         }
-        (Kind::Snapshot, _, Some(last), _) => {
+        (MessageKind::Snapshot, _, Some(last), _) => {
             t!("{node} sends a snapshot up to entry {last} to {to}", node, last = own(last.index), to)
         }
         _ => t!("{node} sends {message} to {to}", node, message = name(message), to),
@@ -108,26 +116,28 @@ fn received(trace: &Trace, id: MessageId) -> String {
     let term = message.term_of_sender(request).unwrap_or_default();
     let until = request.unwrap_or(message).until.map(|until| trace.own_index(until));
     match (&message.kind, message.ok, until) {
-        (Kind::Append, _, Some(last)) if trace.is_late(id) => t!(
+        (MessageKind::Append, _, Some(last)) if trace.is_late(id) => t!(
             "{node} receives an older AppendEntries from {from}, which ends with entry {last}",
             node,
             from,
             last
         ),
-        (Kind::Append, _, Some(last)) => t!(
+        (MessageKind::Append, _, Some(last)) => t!(
             "{node} receives an AppendEntries of term {term} from {from}, which ends with entry {last}",
             node,
             term,
             from,
             last
         ),
-        (Kind::VoteResponse, Some(true), _) => {
+        (MessageKind::VoteResponse, Some(true), _) => {
             t!("{node} receives the vote of {from} for term {term}", node, from, term)
         }
-        (Kind::AppendResponse, Some(true), Some(last)) => {
+        (MessageKind::AppendResponse, Some(true), Some(last)) => {
             t!("{node} learns that {from} has the entries up to {last}", node, from, last)
         }
-        (Kind::Vote, ..) => t!("{node} receives a RequestVote of term {term} from {from}", node, term, from),
+        (MessageKind::Vote, ..) => {
+            t!("{node} receives a RequestVote of term {term} from {from}", node, term, from)
+        }
         _ => t!("{node} receives {message} from {from}", node, message = name(message), from),
     }
 }
@@ -183,7 +193,7 @@ pub(super) fn doubt(broken: &Broken) -> &'static str {
 /// The most frequent reason, if the messages say more than the rule.
 pub(super) fn cause(trace: &Trace, broken: &Broken) -> Option<&'static str> {
     let has = |what: &What| broken.events.iter().any(|event| trace.events()[*event].what == *what);
-    let is_request = |message: &Message| message.kind != Kind::VoteResponse;
+    let is_request = |message: &Message| message.kind != MessageKind::VoteResponse;
     let is_late = late_message(trace, broken).is_some();
     Some(match broken.rule {
         Rule::AcknowledgedStays | Rule::UpToDateCandidate if has(&What::Restarted) => t!(

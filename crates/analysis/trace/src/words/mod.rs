@@ -19,7 +19,7 @@ use recraft_i18n::{t, tn};
 
 pub use reading::{caveats, notice, notices, remarks};
 
-use crate::event::{Cause, Kind, What};
+use crate::event::{Cause, MessageKind, What};
 use crate::read::{Attempt, Format, Hint, Problem, Unreadable};
 use crate::rules::{self, Broken, Rule};
 use crate::trace::Trace;
@@ -37,17 +37,17 @@ pub fn format(format: Format) -> &'static str {
 }
 
 #[must_use]
-pub fn message(kind: &Kind) -> String {
+pub fn message(kind: &MessageKind) -> String {
     match kind {
-        Kind::Vote => "RequestVote".into(),
-        Kind::VoteResponse => t!("a vote").into(),
-        Kind::PreVote => "PreVote".into(),
-        Kind::PreVoteResponse => t!("a response to PreVote").into(),
-        Kind::Append => "AppendEntries".into(),
-        Kind::AppendResponse => t!("an acknowledgement").into(),
-        Kind::Snapshot => "InstallSnapshot".into(),
-        Kind::TimeoutNow => "TimeoutNow".into(),
-        Kind::Other(name) => name.to_string(),
+        MessageKind::Vote => "RequestVote".into(),
+        MessageKind::VoteResponse => t!("a vote").into(),
+        MessageKind::PreVote => "PreVote".into(),
+        MessageKind::PreVoteResponse => t!("a response to PreVote").into(),
+        MessageKind::Append => "AppendEntries".into(),
+        MessageKind::AppendResponse => t!("an acknowledgement").into(),
+        MessageKind::Snapshot => "InstallSnapshot".into(),
+        MessageKind::TimeoutNow => "TimeoutNow".into(),
+        MessageKind::Other(name) => name.to_string(),
     }
 }
 

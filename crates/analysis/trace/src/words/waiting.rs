@@ -4,7 +4,7 @@
 use recraft_i18n::punctuation::two_sentences;
 use recraft_i18n::{t, tn};
 
-use crate::event::{Kind, Message, Node, NodeSet, Role, Term, What};
+use crate::event::{Message, MessageKind, Node, NodeSet, Role, Term, What};
 use crate::leadership::Gap;
 use crate::state::NodeState;
 use crate::trace::Trace;
@@ -81,7 +81,10 @@ pub(super) fn silent_winners(trace: &Trace, gap: &Gap) -> Option<String> {
 /// The requests that a node has got since its last response, or since its start.
 fn unanswered(trace: &Trace, node: Node, when: &dyn Fn(usize) -> String) -> Option<String> {
     let is_request = |message: &Message| {
-        matches!(message.kind, Kind::Vote | Kind::PreVote | Kind::Append | Kind::Snapshot)
+        matches!(
+            message.kind,
+            MessageKind::Vote | MessageKind::PreVote | MessageKind::Append | MessageKind::Snapshot
+        )
     };
     let answered = sent_by(trace, node).find(|message| !is_request(message)).and_then(|message| message.sent);
     let restarted =
@@ -112,7 +115,7 @@ fn unanswered(trace: &Trace, node: Node, when: &dyn Fn(usize) -> String) -> Opti
 }
 
 fn refusals(trace: &Trace, node: Node, when: &dyn Fn(usize) -> String) -> Option<String> {
-    let responses = sent_by(trace, node).filter(|message| message.kind == Kind::AppendResponse);
+    let responses = sent_by(trace, node).filter(|message| message.kind == MessageKind::AppendResponse);
     // It is right to refuse a leader of an earlier term.
     let is_for_leader =
         |response: &&Message| trace.request_of(response).is_none_or(|it| it.term >= response.term);
@@ -148,7 +151,7 @@ fn votes(trace: &Trace, node: Node, term: Term) -> Option<String> {
     }
     let name = trace.name(node);
     let requests = trace.messages().iter().filter(|message| {
-        message.from == Some(node) && message.kind == Kind::Vote && message.term == Some(term)
+        message.from == Some(node) && message.kind == MessageKind::Vote && message.term == Some(term)
     });
     // An AppendEntries can be among the messages that are not understood.
     let is_understood = || sent_by(trace, node).all(|message| !message.is_unclear);
@@ -173,7 +176,7 @@ fn commit(trace: &Trace, node: Node, term: Term, state: &NodeState) -> Option<St
     let last = state.log.last().filter(|last| state.commit.is_some_and(|commit| commit < *last))?;
     let mut have = NodeSet::default().with(node);
     let mut completed = None;
-    for response in trace.messages().iter().filter(|message| message.kind == Kind::AppendResponse) {
+    for response in trace.messages().iter().filter(|message| message.kind == MessageKind::AppendResponse) {
         let request = trace.request_of(response);
         let is_for_leader = response.to == Some(node) && response.term_of_sender(request) == Some(term);
         if !is_for_leader || response.ok != Some(true) || response.received.is_none() {

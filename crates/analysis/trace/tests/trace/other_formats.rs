@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use recraft_trace::event::{Config, Entry, Event, Kind, Message, Node, Role, Vote, What};
+use recraft_trace::event::{Config, Entry, Event, Message, MessageKind, Node, Role, Vote, What};
 use recraft_trace::{Source, Trace, open};
 use serde_json::json;
 
@@ -83,10 +83,10 @@ pub(crate) fn etcd(text: &str) -> String {
         });
         if let Some(message) = message {
             let kind = match message.kind {
-                Kind::Vote => "MsgVote",
-                Kind::VoteResponse => "MsgVoteResp",
-                Kind::Append => "MsgApp",
-                Kind::AppendResponse => "MsgAppResp",
+                MessageKind::Vote => "MsgVote",
+                MessageKind::VoteResponse => "MsgVoteResp",
+                MessageKind::Append => "MsgApp",
+                MessageKind::AppendResponse => "MsgAppResp",
                 _ => return,
             };
             let position = message.previous.or(message.last);
@@ -143,13 +143,13 @@ pub(crate) fn lab(text: &str) -> String {
         let index = position.map_or(0, |last| last.index);
         let last_term = position.and_then(|last| last.term).map_or(0, |term| term.term);
         match message.kind {
-            Kind::Vote => {
+            MessageKind::Vote => {
                 write("VOTE", format!("-> S{to} Requesting vote LLI: {index} LLT: {last_term} T{term}"));
             }
-            Kind::VoteResponse if message.ok == Some(true) => {
+            MessageKind::VoteResponse if message.ok == Some(true) => {
                 write("VOTE", format!("Granting Vote to S{to} at T{term}"));
             }
-            Kind::Append => {
+            MessageKind::Append => {
                 let entries = message.entries.as_deref().unwrap_or_default();
                 let (count, commit, list) = (entries.len(), message.commit.unwrap_or(0), list(entries));
                 write(

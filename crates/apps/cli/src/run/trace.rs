@@ -19,7 +19,7 @@ use recraft_sim::run::Run;
 use recraft_sim::traffic::{End, Sent};
 use recraft_sim::world::World;
 use recraft_trace::event::{self, Entry, Position, Term};
-use recraft_trace::format::{Config, Header, Kind, Line, VERSION};
+use recraft_trace::format::{Config, EventKind, EventRecord, Header, VERSION};
 
 /// Plays a run up to `until_us`, and writes everything that happens.
 pub(super) fn trace(run: &Run, until_us: u64) -> String {
@@ -75,7 +75,7 @@ impl Writer {
         world.run_until(until_us);
     }
 
-    fn write(&mut self, mut line: Line) {
+    fn write(&mut self, mut line: EventRecord) {
         line.t = Some(self.now_us);
         self.out.push_str(&serde_json::to_string(&line).unwrap_or_default());
         self.out.push('\n');
@@ -106,9 +106,9 @@ impl Writer {
 
     fn before(&mut self, event: &Event) {
         match event.what {
-            What::Crashed { node } => self.write(Line::new(name(node), Kind::Crash)),
+            What::Crashed { node } => self.write(EventRecord::new(name(node), EventKind::Crash)),
             What::Observed { node, observation: Observation::Restarted { .. } } => {
-                self.write(Line::new(name(node), Kind::Restart));
+                self.write(EventRecord::new(name(node), EventKind::Restart));
             }
             _ => {}
         }
@@ -120,7 +120,7 @@ impl Writer {
         else {
             return;
         };
-        let mut line = Line::new(name(from), Kind::Send);
+        let mut line = EventRecord::new(name(from), EventKind::Send);
         line.id = Some(text(sent.id));
         line.to = Some(name(to));
         describe(message, &mut line);
@@ -135,8 +135,8 @@ impl Writer {
     fn end(&mut self, sent: &Sent) {
         let (Endpoint::Node(from), Endpoint::Node(to)) = (sent.from, sent.to) else { return };
         let mut line = match sent.end {
-            Some(End::Arrived(_)) => Line::new(name(to), Kind::Receive),
-            Some(End::Lost { .. }) => Line::new(name(from), Kind::Lose),
+            Some(End::Arrived(_)) => EventRecord::new(name(to), EventKind::Receive),
+            Some(End::Lost { .. }) => EventRecord::new(name(from), EventKind::Lose),
             None => return,
         };
         line.id = Some(text(sent.id));
@@ -158,7 +158,7 @@ impl Writer {
             Some((written, log)) => (Some(written.clone()), log.clone()),
             None => (None, Log::default()),
         };
-        let mut line = Line::new(name(node.id()), Kind::State);
+        let mut line = EventRecord::new(name(node.id()), EventKind::State);
         let logged = write_log(&log, node.log(), before.is_none(), &mut line);
         if before.as_ref() == Some(&now) && !logged || !up {
             return; // The data on the node's disk is written when the node restarts.
@@ -182,7 +182,7 @@ impl Writer {
         match &event.what {
             What::ClientAsked { client, seq, operation, node, .. } => {
                 self.asked.insert(*client, *node);
-                let mut line = Line::new(name(*node), Kind::Request);
+                let mut line = EventRecord::new(name(*node), EventKind::Request);
                 line.client = Some(text(client));
                 line.request = Some(text(seq));
                 line.key = Some(text(operation.key()));
@@ -199,7 +199,7 @@ impl Writer {
             }
             What::ClientAnswered { client, seq, result, .. } => {
                 let Some(&node) = self.asked.get(client) else { return };
-                let mut line = Line::new(name(node), Kind::Response);
+                let mut line = EventRecord::new(name(node), EventKind::Response);
                 line.client = Some(text(client));
                 line.request = Some(text(seq));
                 line.ok = Some(false);
@@ -267,7 +267,7 @@ fn config(config: &Configuration) -> Option<Config> {
 }
 
 /// Writes how a log has changed. Returns whether it has changed.
-fn write_log(old: &Log, new: &Log, all: bool, line: &mut Line) -> bool {
+fn write_log(old: &Log, new: &Log, all: bool, line: &mut EventRecord) -> bool {
     if !all && old.base() == new.base() && old.last() == new.last() {
         return false;
     }
@@ -280,7 +280,7 @@ fn write_log(old: &Log, new: &Log, all: bool, line: &mut Line) -> bool {
     true
 }
 
-fn describe(message: &Message, line: &mut Line) {
+fn describe(message: &Message, line: &mut EventRecord) {
     line.term = Some(term(message.at));
     let kind = match &message.body {
         Body::RequestVote { last, how } => {

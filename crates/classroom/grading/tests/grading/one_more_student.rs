@@ -2,7 +2,9 @@
 
 use recraft_grading::counting::{self, obvious_works};
 use recraft_grading::table::Points;
-use recraft_grading::{Assignment, Class, ClassList, Course, Filling, Found, Host, Marks, grade, gradebook};
+use recraft_grading::{
+    Assignment, Class, ClassList, ClassMarks, Course, Filling, Found, Host, grade, gradebook,
+};
 use recraft_protocol::edition::Edition;
 use recraft_scenario::library::Entry;
 use recraft_scenario::parse;
@@ -62,7 +64,7 @@ fn course(names: &[&str]) -> Course {
 }
 
 /// A hand-in with a number is one of a team with this student. The teacher gives it to both.
-fn marks(course: &Course, list: &ClassList, students: &[(usize, &HandIn)]) -> Marks {
+fn marks(course: &Course, list: &ClassList, students: &[(usize, &HandIn)]) -> ClassMarks {
     let mut found = Vec::new();
     for &(row, hand_in) in students {
         let mut hand_in = hand_in.clone();

@@ -1,6 +1,6 @@
 //! Tests of branches.
 
-use recraft_history::{BRANCHES_MAX, History, Kinds, Moment, NotDone, StopReason};
+use recraft_history::{BRANCHES_MAX, History, MarkKinds, Moment, NotDone, StopReason};
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 use recraft_sim::presets::Preset;
@@ -227,11 +227,11 @@ fn a_full_history_stops_until_a_branch_is_deleted() {
     let (second, kept) = (history.branch().id(), history.kept());
     assert!(kept > 100);
     history.keep_at_most(kept);
-    assert_eq!(history.play(9_000_000, u64::MAX, Kinds::NONE), StopReason::Full);
+    assert_eq!(history.play(9_000_000, u64::MAX, MarkKinds::NONE), StopReason::Full);
     assert_eq!(history.moment().at_us, 2_000_000, "time stands still at the head");
     history.seek_us(500_000);
     assert_eq!(
-        history.play(900_000, u64::MAX, Kinds::NONE),
+        history.play(900_000, u64::MAX, MarkKinds::NONE),
         StopReason::TimeReached,
         "what was goes on as it did"
     );
@@ -239,5 +239,5 @@ fn a_full_history_stops_until_a_branch_is_deleted() {
     assert_eq!(history.branch().id(), second);
     history.seek_us(2_000_000);
     assert!(history.kept() < kept);
-    assert_eq!(history.play(2_001_000, u64::MAX, Kinds::NONE), StopReason::TimeReached);
+    assert_eq!(history.play(2_001_000, u64::MAX, MarkKinds::NONE), StopReason::TimeReached);
 }

@@ -1,6 +1,6 @@
 //! Tests of the search for the next or the previous event of a kind.
 
-use recraft_history::{History, Kinds, MarkKind, Moment, Stop, StopReason, kind_of};
+use recraft_history::{History, MarkKind, MarkKinds, Moment, Stop, StopReason, kind_of};
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
 use recraft_sim::event::Event;
@@ -11,7 +11,7 @@ use recraft_sim::world::World;
 use super::{assert_same, played, random_runs, scenario};
 
 /// The times of all events of these kinds. This function plays the run and checks every event.
-fn times(run: &Run, until_us: u64, kinds: Kinds) -> Vec<u64> {
+fn times(run: &Run, until_us: u64, kinds: MarkKinds) -> Vec<u64> {
     let (mut world, mut done, mut seq) = (World::new(run.setup.clone()), 0, 0);
     let mut times = Vec::new();
     for until_us in (0..until_us).step_by(100_000).chain([until_us]) {
@@ -41,11 +41,11 @@ fn walk(history: &mut History, back: bool, stop: Stop) -> Vec<u64> {
 #[ignore = "slow"]
 fn next_and_previous_find_every_event_of_a_kind() {
     let kinds = [
-        Kinds::ELECTIONS,
-        Kinds::COMMITS,
-        Kinds::RECONFIGURATIONS,
-        Kinds::COMMANDS,
-        Kinds(&[MarkKind::Split, MarkKind::Candidacy]),
+        MarkKinds::ELECTIONS,
+        MarkKinds::COMMITS,
+        MarkKinds::RECONFIGURATIONS,
+        MarkKinds::COMMANDS,
+        MarkKinds(&[MarkKind::Split, MarkKind::Candidacy]),
     ];
     for (run, ended_us) in random_runs(2).chain([(scenario(), 5_000_000)]) {
         let until_us = ended_us.min(6_000_000);
@@ -132,18 +132,18 @@ fn arrivals_at_a_node_are_found_in_both_directions() {
 fn searching_after_the_head_does_not_change_the_run() {
     let mut history = played(&scenario(), 100_000);
     let before = history.world().full_hash();
-    let to = history.next(Stop::At(Kinds::ELECTIONS)).unwrap();
+    let to = history.next(Stop::At(MarkKinds::ELECTIONS)).unwrap();
     assert_eq!((history.world().full_hash(), history.branch().head().at_us), (before, 100_000));
-    assert_eq!(history.play(to.at_us + 1_000_000, u64::MAX, Kinds::ELECTIONS), StopReason::MarkReached);
+    assert_eq!(history.play(to.at_us + 1_000_000, u64::MAX, MarkKinds::ELECTIONS), StopReason::MarkReached);
     assert_eq!(history.moment(), to);
-    assert_eq!(history.next(Stop::At(Kinds::VIOLATIONS)), None);
+    assert_eq!(history.next(Stop::At(MarkKinds::VIOLATIONS)), None);
 }
 
 #[test]
 fn playing_stops_at_the_event_limit() {
     let mut history = played(&scenario(), 1_500_000);
     let before = history.world().statistics().events;
-    assert_eq!(history.play(9_000_000, 100, Kinds::NONE), StopReason::Interrupted);
+    assert_eq!(history.play(9_000_000, 100, MarkKinds::NONE), StopReason::Interrupted);
     let done = history.world().statistics().events - before;
     assert!((100..120).contains(&done), "{done}");
     assert_same(&history, &scenario());
@@ -156,11 +156,11 @@ fn combined_marks_in_a_long_run_still_lead_to_every_commit() {
     let mut history = played(&run, 40_000_000);
     let commits = history.branch().marks().of(MarkKind::Commit);
     assert!(commits.iter().any(|mark| mark.count > 1), "{}", commits.len());
-    let expected = times(&run, 40_000_000, Kinds::COMMITS);
+    let expected = times(&run, 40_000_000, MarkKinds::COMMITS);
     for nth in (1..expected.len()).step_by(expected.len() / 20) {
         history.seek_us(expected[nth]);
         let time_of = |to: Option<Moment>| to.map(|to| to.at_us);
-        assert_eq!(time_of(history.previous(Stop::At(Kinds::COMMITS))), Some(expected[nth - 1]));
-        assert_eq!(time_of(history.next(Stop::At(Kinds::COMMITS))), expected.get(nth + 1).copied());
+        assert_eq!(time_of(history.previous(Stop::At(MarkKinds::COMMITS))), Some(expected[nth - 1]));
+        assert_eq!(time_of(history.next(Stop::At(MarkKinds::COMMITS))), expected.get(nth + 1).copied());
     }
 }

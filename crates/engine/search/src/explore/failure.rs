@@ -23,7 +23,7 @@ pub enum Failure {
 /// The kind of a failure. It must stay the same while a run is made shorter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Kind {
+pub enum FailureKind {
     /// This property was violated first.
     Unsafe(Property),
     /// Something was lost or duplicated.
@@ -38,18 +38,18 @@ pub enum Kind {
 
 impl Failure {
     #[must_use]
-    pub const fn kind(&self) -> Kind {
+    pub const fn kind(&self) -> FailureKind {
         match self {
-            Self::Unsafe(violation) => Kind::Unsafe(violation.property),
-            Self::Lost(_) => Kind::Lost,
-            Self::Stuck(_) => Kind::Stuck,
-            Self::Late(_) => Kind::Late,
-            Self::Flood(_) => Kind::Flood,
+            Self::Unsafe(violation) => FailureKind::Unsafe(violation.property),
+            Self::Lost(_) => FailureKind::Lost,
+            Self::Stuck(_) => FailureKind::Stuck,
+            Self::Late(_) => FailureKind::Late,
+            Self::Flood(_) => FailureKind::Flood,
         }
     }
 }
 
-impl fmt::Display for Kind {
+impl fmt::Display for FailureKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unsafe(property) => write!(f, "{property}"),

@@ -1,6 +1,6 @@
 //! Interesting situations that are not failures: "find me a run in which …".
 //!
-//! A [`Wish`] is such a situation, and it happens at an event. A [`Watch`] reads every event of a run and
+//! A [`Situation`] is such a situation, and it happens at an event. A [`Watch`] reads every event of a run and
 //! finds that event. It looks at the world after each step. It reads only observations and the visible state
 //! of nodes, and does not change anything.
 
@@ -22,7 +22,7 @@ use super::random_action::RandomAction;
 
 /// A situation that you can search for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Wish {
+pub enum Situation {
     /// The votes of a term are split, so no candidate gets enough (Raft §5.2).
     SplitVote,
     /// Two nodes are leaders of the same cluster at the same moment, in different terms. The older leader
@@ -43,7 +43,7 @@ pub enum Wish {
     MergeWithoutItsLeader,
 }
 
-impl Wish {
+impl Situation {
     /// All situations, in the order in which the page shows them.
     pub const ALL: [Self; 8] = [
         Self::SplitVote,
@@ -112,7 +112,7 @@ struct AcceptedRequest {
 /// Watches a run until a situation happens.
 #[derive(Clone, Debug)]
 pub(super) struct Watch {
-    wish: Wish,
+    situation: Situation,
     /// The number of the last event that it has read.
     seen: u64,
     /// The event at which the situation happened.
@@ -122,8 +122,8 @@ pub(super) struct Watch {
 }
 
 impl Watch {
-    pub(super) const fn new(wish: Wish) -> Self {
-        Self { wish, seen: 0, shown: None, asked: Table::new() }
+    pub(super) const fn new(situation: Situation) -> Self {
+        Self { situation, seen: 0, shown: None, asked: Table::new() }
     }
 
     /// Reads the events of the latest step.
@@ -145,37 +145,37 @@ impl Watch {
                 asked.for_each(|asked| asked.crashed = true);
                 false
             }
-            What::VoteSplit { .. } => self.wish == Wish::SplitVote,
+            What::VoteSplit { .. } => self.situation == Situation::SplitVote,
             _ => false,
         }
     }
 
     fn observe(&mut self, world: &World, node: NodeId, observation: &Observation) -> bool {
-        match (self.wish, observation) {
-            (Wish::TwoLeaders, Observation::BecameLeader { at, .. }) => led_by_another(world, node, *at),
-            (Wish::EntryOverwritten, Observation::Truncated { .. })
-            | (Wish::LeaderRemoved, Observation::SteppedDown { reason: StepDown::Removed, .. })
-            | (Wish::LaggardFetched, Observation::EpochEntered { how: Crossing::Pulled(_), .. })
+        match (self.situation, observation) {
+            (Situation::TwoLeaders, Observation::BecameLeader { at, .. }) => led_by_another(world, node, *at),
+            (Situation::EntryOverwritten, Observation::Truncated { .. })
+            | (Situation::LeaderRemoved, Observation::SteppedDown { reason: StepDown::Removed, .. })
+            | (Situation::LaggardFetched, Observation::EpochEntered { how: Crossing::Pulled(_), .. })
             | (
-                Wish::MergeAborted,
+                Situation::MergeAborted,
                 Observation::ConfigurationCommitted { entry: ConfigEntry::MergeAbort { .. }, .. },
             ) => true,
             (
-                Wish::SplitWithoutItsLeader,
+                Situation::SplitWithoutItsLeader,
                 Observation::RequestAccepted { request: AdminRequest::Split { .. }, .. },
             )
             | (
-                Wish::MergeWithoutItsLeader,
+                Situation::MergeWithoutItsLeader,
                 Observation::RequestAccepted { request: AdminRequest::Merge { .. }, .. },
             ) => {
                 let asked = AcceptedRequest { leader: node, crashed: false };
                 self.asked.extend(home(world, node).map(|cluster| (cluster, asked)));
                 false
             }
-            (Wish::SplitWithoutItsLeader, Observation::EpochEntered { left, entered: Some(_), .. }) => {
+            (Situation::SplitWithoutItsLeader, Observation::EpochEntered { left, entered: Some(_), .. }) => {
                 self.crosses(*left, node)
             }
-            (Wish::MergeWithoutItsLeader, Observation::MergeCompleted { cluster }) => {
+            (Situation::MergeWithoutItsLeader, Observation::MergeCompleted { cluster }) => {
                 let parents = world.lineage().get(*cluster).map(|record| record.parents.clone());
                 parents.unwrap_or_default().into_iter().any(|parent| self.crosses(parent, node))
             }
@@ -205,8 +205,8 @@ fn led_by_another(world: &World, node: NodeId, at: EpochTerm) -> bool {
 
 /// Plays a run up to `until_us`. Returns the event at which the situation happens, if it does.
 #[must_use]
-pub fn shown_in(run: &Run, wish: Wish, until_us: u64) -> Option<Event> {
-    let mut explorer = Explorer::replaying(run.setup.clone(), Goal::Wish(wish));
+pub fn shown_in(run: &Run, situation: Situation, until_us: u64) -> Option<Event> {
+    let mut explorer = Explorer::replaying(run.setup.clone(), Goal::Situation(situation));
     explorer.replay(run.commands.iter().take_while(|timed| timed.at_us <= until_us));
     explorer.go_on_to(until_us);
     explorer.watch?.shown

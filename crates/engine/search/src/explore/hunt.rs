@@ -1,6 +1,6 @@
 //! A hunt plays random runs of a protocol until it finds the goal. Then it makes that run shorter.
 //!
-//! The goal can be any failure, the violation of one property, or a [situation](super::goals::Wish) that is
+//! The goal can be any failure, the violation of one property, or a [situation](super::goals::Situation) that is
 //! not a failure. The same hunt finds the same run everywhere. It reports its progress after each run, so
 //! that the caller can show it. To end a hunt early, the caller ends the worker in which the hunt runs.
 
@@ -13,7 +13,7 @@ use crate::search_job::Report;
 
 use super::campaign::Shard;
 use super::failure::Failure;
-use super::goals::Wish;
+use super::goals::Situation;
 use super::knobs::Knobs;
 use super::mistakes::{knobs_for, knobs_for_rules};
 use super::random_action::RandomAction;
@@ -27,7 +27,7 @@ pub enum Goal {
     /// A violation of this property, even if others are violated before it.
     Violation(Property),
     /// A situation that is not a failure.
-    Wish(Wish),
+    Situation(Situation),
 }
 
 /// Which faults can happen. Elections, and actions that undo faults, are always possible.
@@ -123,7 +123,7 @@ pub enum Found {
     Lost(String),
     /// The run does not settle, or a client waits too long. The string says why.
     Stuck(String),
-    Shown(Wish),
+    Shown(Situation),
 }
 
 impl From<Failure> for Found {
@@ -141,14 +141,14 @@ impl Hunt {
     #[must_use]
     pub fn knobs(&self) -> Knobs {
         let mut knobs = match (self.goal, the_only(self.mistakes)) {
-            (Goal::Wish(wish), _) => wish.knobs(),
+            (Goal::Situation(situation), _) => situation.knobs(),
             _ if !self.rules.is_empty() => knobs_for_rules(&self.rules),
             (_, Some(mistake)) => knobs_for(mistake),
             (_, None) => Knobs::default(),
         };
         knobs.mistakes = self.mistakes;
         // Regions and links fail in several of these ways at once.
-        if self.faults != Faults::ALL || matches!(self.goal, Goal::Wish(_)) {
+        if self.faults != Faults::ALL || matches!(self.goal, Goal::Situation(_)) {
             knobs.environment_percent = 0;
         }
         knobs.rules.clone_from(&self.rules);
@@ -199,14 +199,14 @@ impl Hunt {
     fn look(&self, knobs: &Knobs, seed: u64, nth: u64) -> Option<(Find, Run, Aim)> {
         let goal = self.goal;
         let nth = Some(nth);
-        if let Goal::Wish(wish) = goal {
+        if let Goal::Situation(situation) = goal {
             let explorer = Explorer::after_storm(knobs, seed, goal);
             if !explorer.has_shown() {
                 return None;
             }
             let run = explorer.run;
             let at_us = explorer.world.now_us();
-            let find = Find { nth, run: run.clone(), at_us, what: Found::Shown(wish) };
+            let find = Find { nth, run: run.clone(), at_us, what: Found::Shown(situation) };
             return Some((find, run, Aim { goal, kind: None, last_phase: None }));
         }
         let outcome = explore_with(knobs, seed, goal);

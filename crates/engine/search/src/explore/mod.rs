@@ -49,7 +49,7 @@ use hunt::Goal;
 use plan::Plan;
 
 pub use campaign::{Campaign, Shard};
-pub use failure::{Failure, Kind};
+pub use failure::{Failure, FailureKind};
 pub use knobs::{Knobs, Span};
 pub(crate) use progress::behind;
 pub use random_action::RandomAction;
@@ -124,7 +124,7 @@ impl Explorer {
         let world = World::new(setup.clone());
         let (world, watch) = match goal {
             // The checks are off, so that failures do not end the run.
-            Goal::Wish(wish) => (world.without_checks(), Some(Watch::new(wish))),
+            Goal::Situation(situation) => (world.without_checks(), Some(Watch::new(situation))),
             // The record of a run is only needed if the run fails, and it takes time.
             Goal::AnythingWrong | Goal::Violation(_) => (world.without_record(), None),
         };
@@ -230,7 +230,7 @@ impl Explorer {
         let checks = self.world.checks();
         match self.goal {
             Goal::Violation(property) => checks.status(property).violations.first(),
-            Goal::AnythingWrong | Goal::Wish(_) => checks.first_violation(),
+            Goal::AnythingWrong | Goal::Situation(_) => checks.first_violation(),
         }
     }
 }

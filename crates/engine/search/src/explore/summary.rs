@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::explore::ExploredRun;
 
-use super::failure::{Failure, Kind};
+use super::failure::{Failure, FailureKind};
 use super::random_action::RandomAction;
 
 /// The totals of a series of runs. You can add the totals of different runs in any order.
@@ -40,7 +40,7 @@ pub struct Failed {
     /// The number of the run in the campaign.
     pub nth: u64,
     pub seed: u64,
-    pub kind: Kind,
+    pub kind: FailureKind,
 }
 
 const FAILED_LISTED: usize = 20;

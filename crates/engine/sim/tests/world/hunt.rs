@@ -3,7 +3,7 @@
 use recraft_checks::Property;
 use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_search::exhaustive::recraft::worlds;
-use recraft_search::explore::goals::{Wish, shown_in};
+use recraft_search::explore::goals::{Situation, shown_in};
 use recraft_search::explore::hunt::{Faults, Find, Found, Goal, Hunt};
 use recraft_search::explore::{RandomAction, Shard};
 use recraft_search::search_job::{Report, SearchJob};
@@ -30,25 +30,26 @@ fn find(hunt: &Hunt) -> Option<Find> {
 }
 
 /// When a situation happens in a run, in simulated microseconds.
-fn shown_us(run: &Run, until_us: u64, wish: Wish) -> Option<u64> {
-    shown_in(run, wish, until_us).map(|event| event.at_us)
+fn shown_us(run: &Run, until_us: u64, situation: Situation) -> Option<u64> {
+    shown_in(run, situation, until_us).map(|event| event.at_us)
 }
 
 #[test]
 fn a_hunt_finds_a_short_run_for_every_situation() {
-    for wish in Wish::ALL {
-        let found = find(&hunt(Goal::Wish(wish), Mistakes::NONE)).unwrap_or_else(|| panic!("{wish:?}"));
-        assert_eq!(found.what, Found::Shown(wish));
-        assert_eq!(shown_us(&found.run, found.at_us, wish), Some(found.at_us), "{wish:?}");
-        assert!(found.run.commands.len() <= 12, "{wish:?} takes {} commands", found.run.commands.len());
+    for situation in Situation::ALL {
+        let found = find(&hunt(Goal::Situation(situation), Mistakes::NONE))
+            .unwrap_or_else(|| panic!("{situation:?}"));
+        assert_eq!(found.what, Found::Shown(situation));
+        assert_eq!(shown_us(&found.run, found.at_us, situation), Some(found.at_us), "{situation:?}");
+        assert!(found.run.commands.len() <= 12, "{situation:?} takes {} commands", found.run.commands.len());
     }
 }
 
 #[test]
 fn figure_3_does_not_show_any_of_the_situations() {
     let scenario = figure_3_script(1);
-    for wish in Wish::ALL {
-        assert_eq!(shown_us(&scenario, 11_000_000, wish), None, "{wish:?}");
+    for situation in Situation::ALL {
+        assert_eq!(shown_us(&scenario, 11_000_000, situation), None, "{situation:?}");
     }
 }
 
@@ -127,7 +128,8 @@ fn reports(search_job: &SearchJob) -> Vec<Report> {
 
 #[test]
 fn a_quest_and_its_reports_can_be_sent_as_bytes() {
-    let received = reports(&SearchJob::Hunt(hunt(Goal::Wish(Wish::EntryOverwritten), Mistakes::NONE)));
+    let received =
+        reports(&SearchJob::Hunt(hunt(Goal::Situation(Situation::EntryOverwritten), Mistakes::NONE)));
     let [.., Report::Found { find: raw, last: false }] = received
         .iter()
         .filter(|report| !matches!(report, Report::Shrinking { .. }) && !report.is_last())

@@ -5,7 +5,7 @@ use recraft_checks::Property;
 use recraft_protocol::mistakes::Mistake;
 use recraft_search::explore::mistakes::{knobs_for, only_delays, runs_for};
 use recraft_search::explore::shrink::{Limits, shrink};
-use recraft_search::explore::{Campaign, ExploredRun, Failure, Kind};
+use recraft_search::explore::{Campaign, ExploredRun, Failure, FailureKind};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::run::Run;
@@ -23,9 +23,11 @@ fn find(mistake: Mistake, seed: u64) -> Option<(u64, ExploredRun)> {
 fn shows(mistake: Mistake, outcome: &ExploredRun) -> bool {
     match (mistake, outcome.failure.as_ref().map(Failure::kind)) {
         (_, None) => false,
-        (_, Some(kind)) if only_delays(mistake) => matches!(kind, Kind::Stuck | Kind::Late),
-        (Mistake::ReadFromDeposedLeader, Some(kind)) => kind == Kind::Unsafe(Property::Linearizability),
-        (_, Some(kind)) => kind != Kind::Stuck,
+        (_, Some(kind)) if only_delays(mistake) => matches!(kind, FailureKind::Stuck | FailureKind::Late),
+        (Mistake::ReadFromDeposedLeader, Some(kind)) => {
+            kind == FailureKind::Unsafe(Property::Linearizability)
+        }
+        (_, Some(kind)) => kind != FailureKind::Stuck,
     }
 }
 
@@ -85,9 +87,9 @@ fn a_run_that_fails_has_a_record_of_its_events() {
 fn a_run_that_does_not_settle_can_be_shortened() {
     let (_, outcome) = find(Mistake::DropBoundaryEarly, 3).unwrap();
     let shrunk = shrink(&outcome, Limits { replays_max: 300, seeds: 1 }).unwrap();
-    assert_eq!(shrunk.failure.kind(), Kind::Stuck);
+    assert_eq!(shrunk.failure.kind(), FailureKind::Stuck);
     assert!(shrunk.run.commands.len() < outcome.run.commands.len());
-    assert_eq!(replay(&shrunk.run, shrunk.ended_us).map(|failure| failure.kind()), Some(Kind::Stuck));
+    assert_eq!(replay(&shrunk.run, shrunk.ended_us).map(|failure| failure.kind()), Some(FailureKind::Stuck));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::world::World;
 
 use super::cause::Causes;
-use super::{Finding, Line, Observer, Recovery, Verdict};
+use super::{Finding, Observer, Recovery, TimedFinding, Verdict};
 
 pub(super) struct LaggingNode {
     node: NodeId,
@@ -139,8 +139,9 @@ impl Observer for LaggingNode {
         None
     }
 
-    fn lines(&self) -> Vec<Line> {
-        let line = |(at_us, step)| Line { at_us, finding: Finding::Recovery { node: self.node, step } };
+    fn lines(&self) -> Vec<TimedFinding> {
+        let line =
+            |(at_us, step)| TimedFinding { at_us, finding: Finding::Recovery { node: self.node, step } };
         self.steps.iter().cloned().map(line).collect()
     }
 }

@@ -13,7 +13,7 @@ use recraft_sim::world::World;
 
 use super::cause::{self, Cause, Causes};
 use super::phases::Phases;
-use super::{Line, Observer, Verdict};
+use super::{Observer, TimedFinding, Verdict};
 
 pub(super) struct Course {
     change: Change,
@@ -179,7 +179,7 @@ impl Observer for Course {
         if self.is_committed { Verdict::Unwritable } else { Verdict::Unfinished }
     }
 
-    fn lines(&self) -> Vec<Line> {
+    fn lines(&self) -> Vec<TimedFinding> {
         self.phases.lines.clone()
     }
 }

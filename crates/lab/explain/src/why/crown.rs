@@ -16,7 +16,7 @@ use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::world::World;
 
 use super::cause::{self, Causes};
-use super::{Finding, Line, Observer, Trigger, Verdict};
+use super::{Finding, Observer, TimedFinding, Trigger, Verdict};
 use crate::claims::Claim;
 
 pub(super) struct Election {
@@ -25,9 +25,9 @@ pub(super) struct Election {
     /// The cluster of the winner at the last look.
     cluster: Option<ClusterId>,
     /// The candidates, each since the last election of its cluster.
-    candidates: Vec<(ClusterId, Line)>,
+    candidates: Vec<(ClusterId, TimedFinding)>,
     /// What has followed the latest candidacy of the winner.
-    lines: Vec<Line>,
+    lines: Vec<TimedFinding>,
     /// The term of that candidacy, and the numbers of its requests.
     term: Option<EpochTerm>,
     requests: Range<u64>,
@@ -106,7 +106,7 @@ impl Election {
             }
             _ => true,
         });
-        self.lines.push(Line { at_us, finding: Finding::Votes { voters, candidate: self.winner } });
+        self.lines.push(TimedFinding { at_us, finding: Finding::Votes { voters, candidate: self.winner } });
     }
 
     fn note_loss(&mut self, voter: NodeId, loss: Loss, at_us: u64) {
@@ -118,14 +118,16 @@ impl Election {
             }
             _ => true,
         });
-        self.lines.push(Line { at_us, finding: Finding::Unreached { voters, loss } });
+        self.lines.push(TimedFinding { at_us, finding: Finding::Unreached { voters, loss } });
     }
 
     fn note_win(&mut self, term: EpochTerm, how: &Leadership, world: &World) {
         let leader = self.winner;
         let Leadership::Elected { votes } = how else {
-            self.lines =
-                vec![Line { at_us: self.won_us, finding: Finding::Claim(Claim::CarriedAcross { leader }) }];
+            self.lines = vec![TimedFinding {
+                at_us: self.won_us,
+                finding: Finding::Claim(Claim::CarriedAcross { leader }),
+            }];
             return;
         };
         let mut lines = Vec::new();
@@ -144,13 +146,16 @@ impl Election {
                 _ => lines.push(line.clone()),
             }
         }
-        lines.extend(
-            first_failure_us
-                .map(|at_us| Line { at_us, finding: Finding::FailedTerms { count: failed_terms.len() } }),
-        );
+        lines.extend(first_failure_us.map(|at_us| TimedFinding {
+            at_us,
+            finding: Finding::FailedTerms { count: failed_terms.len() },
+        }));
         lines.append(&mut self.lines);
         lines.order_by_key(|line| line.at_us);
-        lines.push(Line { at_us: self.won_us, finding: Finding::Wins { leader, votes: votes.clone() } });
+        lines.push(TimedFinding {
+            at_us: self.won_us,
+            finding: Finding::Wins { leader, votes: votes.clone() },
+        });
         self.lines = lines;
     }
 
@@ -161,7 +166,7 @@ impl Election {
                 if let Some(cluster) = cluster_of(node, world) {
                     let finding =
                         Finding::Candidate { node, at, trigger: self.trigger(node, at, events, world) };
-                    self.candidates.push((cluster, Line { at_us, finding }));
+                    self.candidates.push((cluster, TimedFinding { at_us, finding }));
                 }
                 if node == self.winner {
                     self.lines.clear();
@@ -175,7 +180,7 @@ impl Election {
             Observation::VoteRefused { to, reason } if to == self.winner => {
                 let finding = Finding::Refusal { voter: node, candidate: to, reason };
                 if self.lines.iter().all(|line| line.finding != finding) {
-                    self.lines.push(Line { at_us, finding });
+                    self.lines.push(TimedFinding { at_us, finding });
                 }
             }
             Observation::BecameLeader { at: won, .. } => self.candidates.retain(|(cluster, line)| {
@@ -191,7 +196,7 @@ impl Observer for Election {
     fn observe(&mut self, events: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
         let leader = self.winner;
         if self.won_us == 0 && world.setup().stage.get(&leader).is_some_and(|stage| stage.leads) {
-            self.lines.push(Line { at_us: 0, finding: Finding::StartsAsLeader { leader } });
+            self.lines.push(TimedFinding { at_us: 0, finding: Finding::StartsAsLeader { leader } });
             return Some(Verdict::Leads { leader });
         }
         for what in events {
@@ -230,7 +235,7 @@ impl Observer for Election {
         Verdict::Missing
     }
 
-    fn lines(&self) -> Vec<Line> {
+    fn lines(&self) -> Vec<TimedFinding> {
         self.lines.clone()
     }
 }

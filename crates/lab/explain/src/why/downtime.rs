@@ -8,7 +8,7 @@ use recraft_sim::world::World;
 
 use super::cause::{self, Causes};
 use super::phases::Phases;
-use super::{Line, Observer, Verdict};
+use super::{Observer, TimedFinding, Verdict};
 
 pub(super) struct UnwritableKey {
     key: String,
@@ -51,7 +51,7 @@ impl Observer for UnwritableKey {
         None
     }
 
-    fn lines(&self) -> Vec<Line> {
+    fn lines(&self) -> Vec<TimedFinding> {
         self.phases.lines.clone()
     }
 }

@@ -12,7 +12,7 @@ use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
 use super::cause::{self, Cause, Causes};
-use super::{Finding, Line, Observer, Verdict, lacks_quorum, lacks_quorum_for};
+use super::{Finding, Observer, TimedFinding, Verdict, lacks_quorum, lacks_quorum_for};
 use crate::claims::Claim;
 use crate::node_log::NodeLog;
 
@@ -29,7 +29,7 @@ pub(super) struct Life {
     lacks_quorum: bool,
     committed_us: Option<u64>,
     is_overwritten: bool,
-    lines: Vec<Line>,
+    lines: Vec<TimedFinding>,
 }
 
 impl Life {
@@ -52,7 +52,7 @@ impl Life {
     }
 
     fn add(&mut self, finding: Finding, world: &World) {
-        self.lines.push(Line { at_us: world.now_us(), finding });
+        self.lines.push(TimedFinding { at_us: world.now_us(), finding });
     }
 
     fn entry_at<'a>(&self, node: &'a Node) -> Option<&'a Arc<Entry>> {
@@ -158,7 +158,7 @@ impl Life {
         });
         let mut nodes = NodeSet::from_iter([node]);
         // Each time gets its own line, because the card tells the past from what is still to come.
-        if let Some(Line { at_us, finding: Finding::Overwritten { nodes: earlier, leader: same } }) =
+        if let Some(TimedFinding { at_us, finding: Finding::Overwritten { nodes: earlier, leader: same } }) =
             self.lines.last()
             && *at_us == world.now_us()
             && *same == leader
@@ -256,7 +256,7 @@ impl Observer for Life {
         }
     }
 
-    fn lines(&self) -> Vec<Line> {
+    fn lines(&self) -> Vec<TimedFinding> {
         self.lines.clone()
     }
 }

@@ -53,13 +53,13 @@ pub struct Answer {
     /// The most important first, each with the time at which it first held. Empty if nothing has held the subject up.
     pub causes: Vec<(u64, Cause)>,
     /// In order of time. For a request or a downtime, each line lasts until the next one, and the last one until `end_us`.
-    pub lines: Vec<Line>,
+    pub lines: Vec<TimedFinding>,
     /// How far the inquiry has followed the run.
     pub end_us: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
+pub struct TimedFinding {
     pub at_us: u64,
     pub finding: Finding,
 }
@@ -74,7 +74,7 @@ trait Observer {
         Verdict::Unfinished
     }
 
-    fn lines(&self) -> Vec<Line> {
+    fn lines(&self) -> Vec<TimedFinding> {
         Vec::new()
     }
 }

@@ -7,11 +7,11 @@ use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
 use super::cause::{Cause, Causes};
-use super::{Finding, Line};
+use super::{Finding, TimedFinding};
 
 #[derive(Default)]
 pub(super) struct Phases {
-    pub(super) lines: Vec<Line>,
+    pub(super) lines: Vec<TimedFinding>,
     last_loss_us: Option<u64>,
 }
 
@@ -29,7 +29,7 @@ impl Phases {
         let finding = Finding::Phase { cluster, phase, quorum };
         self.lines.pop_if(|last| last.at_us == at_us);
         if self.lines.last().is_none_or(|last| last.finding != finding) {
-            self.lines.push(Line { at_us, finding });
+            self.lines.push(TimedFinding { at_us, finding });
         }
     }
 
@@ -50,7 +50,7 @@ impl Phases {
         let is_late = world.now_us() - began_us > 4 * network.latency.max_us;
         let waits_for_timer = matches!(
             self.lines.last(),
-            Some(Line {
+            Some(TimedFinding {
                 finding: Finding::Phase {
                     phase: Phase::Leaderless | Phase::Stuck | Phase::Stalled { .. },
                     ..

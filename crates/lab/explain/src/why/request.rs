@@ -15,7 +15,7 @@ use recraft_sim::steps::phase::followers;
 use recraft_sim::world::World;
 
 use super::cause::{self, Cause, Causes};
-use super::{Finding, Line, Observer, Verdict, Wait, lacks_quorum, lacks_quorum_for};
+use super::{Finding, Observer, TimedFinding, Verdict, Wait, lacks_quorum, lacks_quorum_for};
 
 pub(super) struct Attempts {
     client: ClientId,
@@ -380,10 +380,10 @@ impl Observer for Attempts {
         None
     }
 
-    fn lines(&self) -> Vec<Line> {
+    fn lines(&self) -> Vec<TimedFinding> {
         let line = |alike: &[Part]| {
             let nodes = alike.iter().map(|part| part.node).collect();
-            Line {
+            TimedFinding {
                 at_us: alike[0].at_us,
                 finding: Finding::Attempts { client: self.client, nodes, wait: alike[0].wait },
             }

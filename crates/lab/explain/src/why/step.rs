@@ -7,7 +7,7 @@ use recraft_sim::tracks::StepName;
 use recraft_sim::world::World;
 
 use super::cause::{self, Causes};
-use super::{Finding, Line, Observer, Verdict};
+use super::{Finding, Observer, TimedFinding, Verdict};
 use crate::account::Account;
 use crate::claims::Claim;
 use crate::diagnosis::Diagnosis;
@@ -15,7 +15,7 @@ use crate::diagnosis::Diagnosis;
 /// The account of one moment.
 pub(super) struct State {
     cluster: ClusterId,
-    lines: Vec<Line>,
+    lines: Vec<TimedFinding>,
 }
 
 impl State {
@@ -31,7 +31,7 @@ impl State {
             [Finding::Topic(account.topic)].into_iter().chain(account.claims.into_iter().map(Finding::Claim));
         Some(Self {
             cluster,
-            lines: findings.map(|finding| Line { at_us: world.now_us(), finding }).collect(),
+            lines: findings.map(|finding| TimedFinding { at_us: world.now_us(), finding }).collect(),
         })
     }
 }
@@ -42,7 +42,7 @@ impl Observer for State {
         Some(Verdict::Described)
     }
 
-    fn lines(&self) -> Vec<Line> {
+    fn lines(&self) -> Vec<TimedFinding> {
         self.lines.clone()
     }
 }

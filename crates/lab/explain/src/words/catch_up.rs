@@ -5,7 +5,7 @@ use recraft_protocol::observation::{Crossing, Observation};
 use recraft_protocol::types::{ClusterId, EpochTerm, LogId, NodeId};
 
 use super::lists::nodes;
-use super::{Importance, Kind, Sentence};
+use super::{Importance, Sentence, SentenceKind};
 
 /// The sentence for an observation of this group.
 pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeNames) -> Sentence {
@@ -13,30 +13,30 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
     match observation {
         O::EpochEntered { left, entered, at, boundary, how } => crossed(node, (*left, *entered), *at, *boundary, *how, names),
         O::PullStarted { from, cluster, first, because_of } => Sentence::minor(
-            Kind::CatchUp,
+            SentenceKind::CatchUp,
             nodes([node, *from]),
             t!("{node} pulls from {from} the committed entries of {cluster}, starting at entry {first}: it has learned that epoch {epoch} exists", node = names.of(node), from = names.of(from), cluster, first, epoch = because_of.epoch),
         )
         .of(*cluster),
         O::PullServed { to, cluster, boundary } => Sentence::minor(
-            Kind::CatchUp,
+            SentenceKind::CatchUp,
             nodes([node, *to]),
             t!("{node} sends {to} the committed entries of {cluster}, up to its last entry ({index}) and no further", node = names.of(node), to = names.of(to), cluster, index = boundary.index),
         )
         .of(*cluster),
         O::PullUnknown { to, cluster } => Sentence::minor(
-            Kind::CatchUp,
+            SentenceKind::CatchUp,
             nodes([node, *to]),
             t!("{node} tells {to} that it has no news about {cluster}", node = names.of(node), to = names.of(to), cluster),
         )
         .of(*cluster),
         O::Notified { to, boundary } => Sentence::detail(
-            Kind::CatchUp,
+            SentenceKind::CatchUp,
             nodes([node, *to]),
             t!("{node} tells {to} that the epoch ended at entry {index}", node = names.of(node), to = names.of(to), index = boundary.index),
         ),
         O::Joined { cluster, last, from } => Sentence::minor(
-            Kind::Config,
+            SentenceKind::Config,
             nodes([node, *from]),
             t!("{node} takes over the state of {cluster} from {from}, up to entry {index}", node = names.of(node), cluster, from = names.of(from), index = last.index),
         )
@@ -46,7 +46,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
                 Some(left) => t!("{node} no longer belongs to a cluster: {left} continued without it", node = names.of(node), left),
                 None => t!("{node} does not belong to any cluster", node = names.of(node)),
             };
-            Sentence::minor(Kind::Config, nodes([node]), text)
+            Sentence::minor(SentenceKind::Config, nodes([node]), text)
         }
         _ => unreachable!("not an observation of this group"),
     }
@@ -115,7 +115,7 @@ fn crossed(
     };
     let mut involved = vec![node];
     involved.extend(other);
-    let sentence = Sentence::new(Kind::CatchUp, importance, involved, text);
+    let sentence = Sentence::new(SentenceKind::CatchUp, importance, involved, text);
     match entered {
         Some(cluster) => sentence.of(cluster),
         None => sentence,

@@ -9,13 +9,13 @@ use recraft_sim::ballot::SplitVote;
 
 use super::lists::{all_of, nodes, quorum, still_asked, time};
 use super::refusals::vote_refusal;
-use super::{Importance, Kind, Sentence};
+use super::{Importance, Sentence, SentenceKind};
 
 /// The sentence for an observation of this group.
 pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeNames) -> Sentence {
     match observation {
         Observation::StoodForElection { at, quorum: need } => Sentence::major(
-            Kind::Election,
+            SentenceKind::Election,
             nodes([node]),
             t!(
                 "{node} starts an election for {time}: its election timer ran out; it needs votes from {quorum}",
@@ -25,7 +25,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::VoteGranted { to, at } => Sentence::minor(
-            Kind::Election,
+            SentenceKind::Election,
             nodes([node, *to]),
             t!(
                 "{node} votes for {to} in {time}: it has not voted in this term yet, and {to}'s log is at least as up to date as its own",
@@ -35,7 +35,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::VoteRefused { to, reason } => Sentence::minor(
-            Kind::Election,
+            SentenceKind::Election,
             nodes([node, *to]),
             t!(
                 "{node} refuses to vote for {to}: {reason}",
@@ -48,7 +48,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
         Observation::BecameLeader { at, how } => leads(node, *at, how, names),
         Observation::SteppedDown { led, reason } => stepped_down(node, *led, reason, names),
         Observation::TermRaised { to, because_of } => Sentence::detail(
-            Kind::Election,
+            SentenceKind::Election,
             nodes([node, *because_of]),
             t!(
                 "{node} moves to {time}: it received a message with that term from {because_of}",
@@ -77,7 +77,7 @@ pub(super) fn split_vote(vote: &SplitVote, names: &NodeNames) -> Sentence {
         votes = vote.votes.iter().map(got).collect::<Vec<_>>().join(signs().comma)
     );
     let candidates = vote.votes.iter().map(|(candidate, _)| *candidate);
-    Sentence::major(Kind::Election, candidates.collect(), text).of(vote.cluster)
+    Sentence::major(SentenceKind::Election, candidates.collect(), text).of(vote.cluster)
 }
 
 fn received(node: NodeId, from: NodeId, votes: &NodeSet, quorum: &Quorum, names: &NodeNames) -> Sentence {
@@ -96,7 +96,7 @@ fn received(node: NodeId, from: NodeId, votes: &NodeSet, quorum: &Quorum, names:
             still_asked = all_of(names.each(still_asked(quorum, votes).iter()))
         ),
     };
-    Sentence::minor(Kind::Election, nodes([node, from]), text)
+    Sentence::minor(SentenceKind::Election, nodes([node, from]), text)
 }
 
 fn leads(node: NodeId, at: EpochTerm, how: &Leadership, names: &NodeNames) -> Sentence {
@@ -110,10 +110,10 @@ fn leads(node: NodeId, at: EpochTerm, how: &Leadership, names: &NodeNames) -> Se
                 time = time(at),
                 votes = all_of(names.each(votes.iter()))
             );
-            Sentence::major(Kind::Election, involved, text)
+            Sentence::major(SentenceKind::Election, involved, text)
         }
         Leadership::CarriedAcross { boundary } => Sentence::major(
-            Kind::Split,
+            SentenceKind::Split,
             nodes([node]),
             t!(
                 "{node} stays leader in epoch {epoch} without an election: it appended C_new (entry {index}) itself and was still the leader when that entry committed",
@@ -175,5 +175,5 @@ fn stepped_down(node: NodeId, led: bool, reason: &StepDown, names: &NodeNames) -
     // A split or a merge has its own events, so this event is less important.
     let is_step = led && !matches!(reason, StepDown::EpochEnded);
     let importance = if is_step { Importance::Major } else { Importance::Minor };
-    Sentence::new(Kind::Election, importance, involved, text)
+    Sentence::new(SentenceKind::Election, importance, involved, text)
 }

@@ -6,13 +6,13 @@ use recraft_protocol::observation::{Observation, ReadGround, TransferFailure};
 use recraft_protocol::types::NodeId;
 
 use super::lists::{nodes, quorum};
-use super::{Kind, Sentence};
+use super::{Sentence, SentenceKind};
 
 /// The sentence for an observation of this group.
 pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeNames) -> Sentence {
     match observation {
         Observation::AskedForPreVotes { quorum: need } => Sentence::minor(
-            Kind::Election,
+            SentenceKind::Election,
             nodes([node]),
             t!(
                 "{node} asks for pre-votes to see whether it could win an election; it needs {quorum}",
@@ -21,7 +21,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::PreVoteGranted { to } => Sentence::detail(
-            Kind::Election,
+            SentenceKind::Election,
             nodes([node, *to]),
             t!(
                 "{node} gives {to} a pre-vote: it has not heard from a leader lately, and {to}'s log is at least as up to date as its own",
@@ -31,7 +31,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
         ),
         Observation::HeldBack { leader } => held_back(node, *leader, names),
         Observation::HandedOver { to } => Sentence::major(
-            Kind::Election,
+            SentenceKind::Election,
             nodes([node, *to]),
             t!(
                 "{node} tells {to} to start an election immediately: {to}'s log is complete",
@@ -40,7 +40,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::TransferGivenUp { to, why } => Sentence::major(
-            Kind::Election,
+            SentenceKind::Election,
             nodes([node, *to]),
             match why {
                 TransferFailure::TimedOut => {
@@ -61,7 +61,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
         ),
         Observation::LeadershipConfirmed { index, how } => confirmed(node, *index, *how, names),
         Observation::Compacted { last, entries } => Sentence::minor(
-            Kind::Log,
+            SentenceKind::Log,
             nodes([node]),
             t!(
                 "{node} takes a snapshot, which replaces {entries} applied entries, up to entry {index}",
@@ -71,7 +71,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::ChunkReceived { from, last, items } => Sentence::detail(
-            Kind::Log,
+            SentenceKind::Log,
             nodes([node, *from]),
             t!(
                 "{node} has received {items} items of {from}'s snapshot at entry {index}",
@@ -82,7 +82,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::BoundaryReleased { cluster } => Sentence::minor(
-            Kind::Log,
+            SentenceKind::Log,
             nodes([node]),
             t!(
                 "{node} deletes the old entries of {cluster}: every node has moved on, so they are no longer needed",
@@ -106,7 +106,7 @@ fn held_back(node: NodeId, leader: Option<NodeId>, names: &NodeNames) -> Sentenc
             node = names.of(node)
         ),
     };
-    Sentence::minor(Kind::Election, nodes([node]), text)
+    Sentence::minor(SentenceKind::Election, nodes([node]), text)
 }
 
 fn confirmed(node: NodeId, index: u64, how: ReadGround, names: &NodeNames) -> Sentence {
@@ -115,7 +115,7 @@ fn confirmed(node: NodeId, index: u64, how: ReadGround, names: &NodeNames) -> Se
         ReadGround::Lease => t!("its lease is still valid").to_owned(),
     };
     Sentence::detail(
-        Kind::Client,
+        SentenceKind::Client,
         nodes([node]),
         t!(
             "{node} is still the leader: {why}; it can answer reads as of entry {index}",

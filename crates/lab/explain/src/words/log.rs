@@ -10,14 +10,14 @@ use recraft_protocol::types::{Index, NodeId};
 use super::lists::{all_of, entries, nodes, quorum, time};
 use super::reconfiguration::config_entry;
 use super::refusals::append_refusal;
-use super::{Kind, Sentence};
+use super::{Sentence, SentenceKind};
 
 /// The sentence for an observation of this group.
 pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeNames) -> Sentence {
     match observation {
         Observation::Proposed { entry } => proposed(node, entry, names),
         Observation::Appended { from, first, last } => Sentence::detail(
-            Kind::Log,
+            SentenceKind::Log,
             nodes([node, *from]),
             t!(
                 "{node} appends {entries} from {from}",
@@ -27,7 +27,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::Truncated { first, last } => Sentence::major(
-            Kind::Log,
+            SentenceKind::Log,
             nodes([node]),
             t!(
                 "{node} deletes {entries}: the leader's log is different there",
@@ -36,7 +36,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::AppendRefused { from, reason } => Sentence::minor(
-            Kind::Log,
+            SentenceKind::Log,
             nodes([node, *from]),
             t!(
                 "{node} refuses {from}'s entries: {reason}",
@@ -47,7 +47,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
         ),
         Observation::Committed { index, how } => committed(node, *index, how, names),
         Observation::ClientAnswered(ClientReply { client, seq, result }) => Sentence::detail(
-            Kind::Client,
+            SentenceKind::Client,
             nodes([node]),
             t!(
                 "{node} responds to request {seq} of {client}: {answer}",
@@ -58,7 +58,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::RuleFailed { reason } => Sentence::major(
-            Kind::Fault,
+            SentenceKind::Fault,
             nodes([node]),
             t!(
                 "{node} gets no answer from the changed rule, so all nodes decide by the rules of the papers: {what}",
@@ -67,7 +67,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::Restarted { at, last } => Sentence::major(
-            Kind::Fault,
+            SentenceKind::Fault,
             nodes([node]),
             t!(
                 "{node} restarts with the data on its disk: {time}, log up to entry {index}; it must learn again what is committed",
@@ -105,7 +105,7 @@ fn proposed(node: NodeId, entry: &Entry, names: &NodeNames) -> Sentence {
             config_entry = config_entry(config, names)
         ),
     };
-    Sentence::detail(Kind::Log, nodes([node]), text)
+    Sentence::detail(SentenceKind::Log, nodes([node]), text)
 }
 
 fn committed(node: NodeId, index: Index, how: &CommitEvidence, names: &NodeNames) -> Sentence {
@@ -122,10 +122,10 @@ fn committed(node: NodeId, index: Index, how: &CommitEvidence, names: &NodeNames
                 holders = all_of(names.each(holders.iter())),
                 quorum = quorum(need, names)
             );
-            Sentence::minor(Kind::Commit, involved, text)
+            Sentence::minor(SentenceKind::Commit, involved, text)
         }
         CommitEvidence::ToldBy(leader) => Sentence::detail(
-            Kind::Commit,
+            SentenceKind::Commit,
             nodes([node, *leader]),
             t!(
                 "{node} commits up to entry {index}: {leader} reported it as committed",
@@ -135,7 +135,7 @@ fn committed(node: NodeId, index: Index, how: &CommitEvidence, names: &NodeNames
             ),
         ),
         CommitEvidence::NotifiedBy(other) => Sentence::minor(
-            Kind::Commit,
+            SentenceKind::Commit,
             nodes([node, *other]),
             t!(
                 "{node} commits up to entry {index}: {other} notified it that the epoch ended there",
@@ -145,7 +145,7 @@ fn committed(node: NodeId, index: Index, how: &CommitEvidence, names: &NodeNames
             ),
         ),
         CommitEvidence::PulledFrom(other) => Sentence::minor(
-            Kind::CatchUp,
+            SentenceKind::CatchUp,
             nodes([node, *other]),
             t!(
                 "{node} commits up to entry {index}: it pulled these entries from {other}",

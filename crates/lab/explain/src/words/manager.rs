@@ -4,24 +4,24 @@ use recraft_i18n::{NodeNames, t, tn};
 use recraft_sim::baseline::{Done, Order, Step, Unfit};
 
 use super::lists::{all_of, nodes};
-use super::{Kind, Sentence};
+use super::{Sentence, SentenceKind};
 
 /// The sentence for a step of the manager.
 pub(super) fn sentence(step: &Step, names: &NodeNames) -> Sentence {
-    let major = |text: String| Sentence::major(Kind::Config, Vec::new(), text);
+    let major = |text: String| Sentence::major(SentenceKind::Config, Vec::new(), text);
     match step {
         Step::Crashed => Sentence::major(
-            Kind::Fault,
+            SentenceKind::Fault,
             Vec::new(),
             t!("The manager crashes: until it is back, it gives no new orders to stop or start nodes").into(),
         ),
         Step::Restarted => Sentence::major(
-            Kind::Fault,
+            SentenceKind::Fault,
             Vec::new(),
             t!("The manager is back and continues from its journal").into(),
         ),
         Step::NodeStopped { node } => Sentence::minor(
-            Kind::Config,
+            SentenceKind::Config,
             nodes([*node]),
             t!(
                 "{node} is stopped by the manager: it does nothing until the manager starts it again",
@@ -38,17 +38,17 @@ pub(super) fn sentence(step: &Step, names: &NodeNames) -> Sentence {
             major(t!("The manager has received the data of {cluster} ({bytes} bytes)", cluster, bytes))
         }
         Step::NodeBegan { node, cluster } => Sentence::minor(
-            Kind::Config,
+            SentenceKind::Config,
             nodes([*node]),
             t!("{node} starts fresh in {cluster}, as told by the manager", node = names.of(node), cluster),
         ),
         Step::NodeRetired { node } => Sentence::minor(
-            Kind::Config,
+            SentenceKind::Config,
             nodes([*node]),
             t!("{node} no longer belongs to a cluster, as told by the manager", node = names.of(node)),
         ),
         Step::NodeResumed { node } => Sentence::minor(
-            Kind::Config,
+            SentenceKind::Config,
             nodes([*node]),
             t!("{node} continues as before, as told by the manager", node = names.of(node)),
         ),

@@ -7,19 +7,19 @@ use recraft_protocol::types::NodeId;
 
 use super::lists::nodes;
 use super::refusals::{abort_reason, refusal};
-use super::{Kind, Sentence};
+use super::{Sentence, SentenceKind};
 
 /// The sentence for an observation of this group.
 pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeNames) -> Sentence {
     use Observation as O;
     match observation {
         O::MergeVoteRefused { txid, coordinator, reason } => Sentence::major(
-            Kind::Merge,
+            SentenceKind::Merge,
             nodes([node, *coordinator]),
             t!("{node} votes no on {txid}: {reason}", node = names.of(node), txid, reason = refusal(reason, names)),
         ),
         O::MergeVotedYes { txid, coordinator } => Sentence::major(
-            Kind::Merge,
+            SentenceKind::Merge,
             nodes([node, *coordinator]),
             t!(
                 "{node} votes yes on {txid}: C_TX is committed in its cluster, which is now prepared",
@@ -33,7 +33,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             } else {
                 t!("{node} receives the vote of {cluster} on {txid}: no", node = names.of(node), cluster, txid)
             };
-            Sentence::minor(Kind::Merge, nodes([node]), text).of(*cluster)
+            Sentence::minor(SentenceKind::Merge, nodes([node]), text).of(*cluster)
         }
         O::MergeDecided { txid, outcome } => decided(node, &txid.to_string(), outcome, names),
         O::OutcomeHeard { txid, from, aborted } => {
@@ -49,10 +49,10 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
                     )
                 }
             };
-            Sentence::minor(Kind::Merge, nodes([node, *from]), text)
+            Sentence::minor(SentenceKind::Merge, nodes([node, *from]), text)
         }
         O::Sealed { cluster, last } => Sentence::minor(
-            Kind::Merge,
+            SentenceKind::Merge,
             nodes([node]),
             t!(
                 "{node} seals the data of {cluster} at entry {index}: it no longer changes, and the new log of the merged cluster starts from it",
@@ -63,12 +63,12 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
         )
         .of(*cluster),
         O::PartReceived { cluster, held, of } => Sentence::minor(
-            Kind::Merge,
+            SentenceKind::Merge,
             nodes([node]),
             t!("{node} receives the snapshot of {cluster}: it now has {held} of {of}", node = names.of(node), cluster, held, of),
         ),
         O::MergeCompleted { cluster } => Sentence::minor(
-            Kind::Merge,
+            SentenceKind::Merge,
             nodes([node]),
             t!(
                 "{node} has all merge snapshots: it can now start an election and acknowledge entries in {cluster}",
@@ -101,5 +101,5 @@ fn decided(node: NodeId, txid: &str, outcome: &Outcome, names: &NodeNames) -> Se
             )
         }
     };
-    Sentence::major(Kind::Merge, nodes([node]), text)
+    Sentence::major(SentenceKind::Merge, nodes([node]), text)
 }

@@ -59,7 +59,7 @@ use run_rules::of_this_run;
 
 /// The subject of a sentence. The event list has a filter for each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Kind {
+pub enum SentenceKind {
     Election,
     /// Changes of logs.
     Log,
@@ -74,7 +74,7 @@ pub enum Kind {
     Check,
 }
 
-impl Kind {
+impl SentenceKind {
     /// Its name for programs and style sheets.
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -138,7 +138,7 @@ pub enum Importance {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
     pub text: String,
-    pub kind: Kind,
+    pub kind: SentenceKind,
     pub importance: Importance,
     /// The nodes that are involved. The node that acts comes first.
     pub nodes: Vec<NodeId>,
@@ -147,19 +147,19 @@ pub struct Sentence {
 }
 
 impl Sentence {
-    pub(crate) fn new(kind: Kind, importance: Importance, nodes: Vec<NodeId>, text: String) -> Self {
+    pub(crate) fn new(kind: SentenceKind, importance: Importance, nodes: Vec<NodeId>, text: String) -> Self {
         Self { text, kind, importance, nodes, cluster: None }
     }
 
-    pub(crate) fn major(kind: Kind, nodes: Vec<NodeId>, text: String) -> Self {
+    pub(crate) fn major(kind: SentenceKind, nodes: Vec<NodeId>, text: String) -> Self {
         Self::new(kind, Importance::Major, nodes, text)
     }
 
-    pub(crate) fn minor(kind: Kind, nodes: Vec<NodeId>, text: String) -> Self {
+    pub(crate) fn minor(kind: SentenceKind, nodes: Vec<NodeId>, text: String) -> Self {
         Self::new(kind, Importance::Minor, nodes, text)
     }
 
-    pub(crate) fn detail(kind: Kind, nodes: Vec<NodeId>, text: String) -> Self {
+    pub(crate) fn detail(kind: SentenceKind, nodes: Vec<NodeId>, text: String) -> Self {
         Self::new(kind, Importance::Detail, nodes, text)
     }
 
@@ -183,15 +183,15 @@ pub fn sentence(event: &Event, names: &NodeNames) -> Sentence {
 /// The kind of an event that each follower has for each entry. Its [`sentence`] is a [detail](Importance::Detail), and this
 /// says so without the work of writing it. `None` for all other events.
 #[must_use]
-pub fn routine_kind(event: &Event) -> Option<Kind> {
+pub fn routine_kind(event: &Event) -> Option<SentenceKind> {
     // A broken or changed rule makes any event important.
     if event.is_overruled || event.rules.acted.is_some() {
         return None;
     }
     let What::Observed { observation, .. } = &event.what else { return None };
     match observation {
-        Observation::Appended { .. } => Some(Kind::Log),
-        Observation::Committed { how: CommitEvidence::ToldBy(_), .. } => Some(Kind::Commit),
+        Observation::Appended { .. } => Some(SentenceKind::Log),
+        Observation::Committed { how: CommitEvidence::ToldBy(_), .. } => Some(SentenceKind::Commit),
         _ => None,
     }
 }

@@ -16,7 +16,7 @@ use super::log::client_result;
 use super::messages::{end, loss, nodes_of};
 use super::reconfiguration::{change_words, learner_words};
 use super::settings::mistakes_words;
-use super::{Importance, Kind, Sentence, checks, election, environment, manager, violations};
+use super::{Importance, Sentence, SentenceKind, checks, election, environment, manager, violations};
 
 /// The sentence for an event that is not a node's observation.
 pub(super) fn sentence(what: &What, names: &NodeNames) -> Sentence {
@@ -41,12 +41,12 @@ pub(super) fn sentence(what: &What, names: &NodeNames) -> Sentence {
             ),
         ),
         What::Crashed { node } => Sentence::major(
-            Kind::Fault,
+            SentenceKind::Fault,
             nodes([*node]),
             t!("{node} crashes: everything that is not on its disk is lost", node = names.of(node)),
         ),
         What::EntriesLost { node, first, last } => Sentence::major(
-            Kind::Fault,
+            SentenceKind::Fault,
             nodes([*node]),
             t!(
                 "The disk of {node} loses {entries}: it keeps only the earlier entries, its term and its vote",
@@ -55,7 +55,7 @@ pub(super) fn sentence(what: &What, names: &NodeNames) -> Sentence {
             ),
         ),
         What::MessageLost { from, to, why, .. } => Sentence::detail(
-            Kind::Fault,
+            SentenceKind::Fault,
             nodes_of([*from, *to]),
             t!(
                 "A message from {from} to {to} is lost: {reason}",
@@ -76,7 +76,7 @@ pub(super) fn sentence(what: &What, names: &NodeNames) -> Sentence {
             } else {
                 t!("{client} asks {node}: {operation}", client, node = names.of(node), operation)
             };
-            Sentence::detail(Kind::Client, nodes([*node]), text)
+            Sentence::detail(SentenceKind::Client, nodes([*node]), text)
         }
         What::ClientAnswered { client, operation, result, took_us, retried, .. } => {
             let duration = duration(*took_us);
@@ -102,12 +102,12 @@ pub(super) fn sentence(what: &What, names: &NodeNames) -> Sentence {
                 ClientResult::Applied { .. } => Importance::Minor,
                 _ => Importance::Detail,
             };
-            Sentence::new(Kind::Client, importance, Vec::new(), text)
+            Sentence::new(SentenceKind::Client, importance, Vec::new(), text)
         }
         What::Managed { step } => manager::sentence(step, names),
         What::VoteSplit { vote } => election::split_vote(vote, names),
         What::Violated { violation } => Sentence::major(
-            Kind::Check,
+            SentenceKind::Check,
             violation.nodes.clone(),
             t!(
                 "{title} is violated: {detail}",
@@ -467,30 +467,32 @@ pub fn timer_words(timer: Timer) -> &'static str {
     }
 }
 
-fn weight(command: &Command) -> (Kind, Importance) {
+fn weight(command: &Command) -> (SentenceKind, Importance) {
     match command {
-        Command::Load { .. } => (Kind::Client, Importance::Major),
-        Command::Compact { .. } => (Kind::Config, Importance::Detail),
-        Command::Split { .. } | Command::ManagedSplit { .. } => (Kind::Split, Importance::Major),
+        Command::Load { .. } => (SentenceKind::Client, Importance::Major),
+        Command::Compact { .. } => (SentenceKind::Config, Importance::Detail),
+        Command::Split { .. } | Command::ManagedSplit { .. } => (SentenceKind::Split, Importance::Major),
         Command::Merge { .. } | Command::ManagedMerge { .. } | Command::CancelMerge { .. } => {
-            (Kind::Merge, Importance::Major)
+            (SentenceKind::Merge, Importance::Major)
         }
-        Command::Timeout { .. } | Command::TransferLeadership { .. } => (Kind::Election, Importance::Major),
+        Command::Timeout { .. } | Command::TransferLeadership { .. } => {
+            (SentenceKind::Election, Importance::Major)
+        }
         // The node will report the same event itself, so this sentence is less important.
         Command::Crash { .. }
         | Command::Restart { .. }
         | Command::LoseEntries { .. }
         | Command::Deliver { .. }
-        | Command::FireTimer { .. } => (Kind::Fault, Importance::Detail),
-        Command::Drop { .. } => (Kind::Fault, Importance::Minor),
-        Command::SetRules { text } if !text.is_empty() => (Kind::Fault, Importance::Major),
+        | Command::FireTimer { .. } => (SentenceKind::Fault, Importance::Detail),
+        Command::Drop { .. } => (SentenceKind::Fault, Importance::Minor),
+        Command::SetRules { text } if !text.is_empty() => (SentenceKind::Fault, Importance::Major),
         Command::SetSettings { settings } if !settings.mistakes.is_empty() => {
-            (Kind::Fault, Importance::Major)
+            (SentenceKind::Fault, Importance::Major)
         }
         _ => match command.kind() {
-            CommandKind::ClientRequest => (Kind::Client, Importance::Minor),
-            CommandKind::AdminRequest | CommandKind::Change => (Kind::Config, Importance::Major),
-            CommandKind::Fault | CommandKind::Repair => (Kind::Fault, Importance::Major),
+            CommandKind::ClientRequest => (SentenceKind::Client, Importance::Minor),
+            CommandKind::AdminRequest | CommandKind::Change => (SentenceKind::Config, Importance::Major),
+            CommandKind::Fault | CommandKind::Repair => (SentenceKind::Fault, Importance::Major),
         },
     }
 }

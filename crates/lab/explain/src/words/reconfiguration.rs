@@ -10,7 +10,7 @@ use recraft_protocol::types::{NodeId, NodeSet};
 
 use super::lists::{all_of, nodes};
 use super::refusals::{abort_reason, refusal};
-use super::{Kind, Sentence};
+use super::{Sentence, SentenceKind};
 
 /// The sentence for an observation of this group.
 pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeNames) -> Sentence {
@@ -27,7 +27,7 @@ pub(super) fn sentence(node: NodeId, observation: &Observation, names: &NodeName
             ),
         ),
         Observation::ConfigurationUndone { id } => Sentence::minor(
-            Kind::Config,
+            SentenceKind::Config,
             nodes([node]),
             t!(
                 "{node} returns to its previous configuration: entry {index} was deleted before it was committed",
@@ -254,19 +254,21 @@ fn sub_names(subs: &[SubCluster]) -> String {
     all_of(subs.iter().map(|sub| sub.cluster))
 }
 
-const fn kind_of(entry: &ConfigEntry) -> Kind {
+const fn kind_of(entry: &ConfigEntry) -> SentenceKind {
     match entry {
-        ConfigEntry::Membership { .. } | ConfigEntry::Joint { .. } | ConfigEntry::Learners(_) => Kind::Config,
-        ConfigEntry::SplitJoint(_) | ConfigEntry::SplitNew(_) => Kind::Split,
-        _ => Kind::Merge,
+        ConfigEntry::Membership { .. } | ConfigEntry::Joint { .. } | ConfigEntry::Learners(_) => {
+            SentenceKind::Config
+        }
+        ConfigEntry::SplitJoint(_) | ConfigEntry::SplitNew(_) => SentenceKind::Split,
+        _ => SentenceKind::Merge,
     }
 }
 
-const fn kind_of_request(request: &AdminRequest) -> Kind {
+const fn kind_of_request(request: &AdminRequest) -> SentenceKind {
     match request {
-        AdminRequest::ChangeMembers { .. } | AdminRequest::ChangeLearners { .. } => Kind::Config,
-        AdminRequest::TransferLeadership { .. } => Kind::Election,
-        AdminRequest::Split { .. } => Kind::Split,
-        AdminRequest::Merge { .. } | AdminRequest::CancelMerge { .. } => Kind::Merge,
+        AdminRequest::ChangeMembers { .. } | AdminRequest::ChangeLearners { .. } => SentenceKind::Config,
+        AdminRequest::TransferLeadership { .. } => SentenceKind::Election,
+        AdminRequest::Split { .. } => SentenceKind::Split,
+        AdminRequest::Merge { .. } | AdminRequest::CancelMerge { .. } => SentenceKind::Merge,
     }
 }

@@ -5,25 +5,27 @@ use recraft_i18n::t;
 use recraft_protocol::rules::{Decision, Rule};
 use recraft_rules::{Example, Likeness};
 
-use super::Kind;
+use super::SentenceKind;
 
 /// The group in which a rule is shown.
 #[must_use]
-pub const fn rule_subject(rule: Rule) -> Kind {
+pub const fn rule_subject(rule: Rule) -> SentenceKind {
     match rule {
-        Rule::Vote | Rule::Wins | Rule::ForgetsVote | Rule::RestartsTimer | Rule::Survives => Kind::Election,
+        Rule::Vote | Rule::Wins | Rule::ForgetsVote | Rule::RestartsTimer | Rule::Survives => {
+            SentenceKind::Election
+        }
         Rule::Accepts
         | Rule::Keep
         | Rule::RetryAfter
         | Rule::Acknowledges
         | Rule::LearnsCommit
         | Rule::Reached
-        | Rule::Commits => Kind::Log,
-        Rule::Applies | Rule::MayRead => Kind::Client,
-        Rule::QuorumAfterAdding | Rule::MayReconfigure => Kind::Config,
-        Rule::WinsDuringSplit | Rule::CommitsDuringSplit => Kind::Split,
-        Rule::DecidesMerge | Rule::StartsMerged => Kind::Merge,
-        Rule::PullsUpTo => Kind::CatchUp,
+        | Rule::Commits => SentenceKind::Log,
+        Rule::Applies | Rule::MayRead => SentenceKind::Client,
+        Rule::QuorumAfterAdding | Rule::MayReconfigure => SentenceKind::Config,
+        Rule::WinsDuringSplit | Rule::CommitsDuringSplit => SentenceKind::Split,
+        Rule::DecidesMerge | Rule::StartsMerged => SentenceKind::Merge,
+        Rule::PullsUpTo => SentenceKind::CatchUp,
     }
 }
 

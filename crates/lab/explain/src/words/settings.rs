@@ -6,24 +6,24 @@ use recraft_i18n::punctuation::signs;
 use recraft_i18n::t;
 use recraft_protocol::mistakes::{AnyMistake, Mistake, Mistakes};
 
-use super::Kind;
+use super::SentenceKind;
 
 /// The group in which a mistake is shown.
 #[must_use]
-pub const fn subject(mistake: Mistake) -> Kind {
+pub const fn subject(mistake: Mistake) -> SentenceKind {
     match mistake {
         Mistake::VoteForStaleLog
         | Mistake::ForgetVoteAtRestart
         | Mistake::MajorityOffByOne
-        | Mistake::FollowRemovedNode => Kind::Election,
+        | Mistake::FollowRemovedNode => SentenceKind::Election,
         Mistake::CommitOldTermByCounting
         | Mistake::ForgetLogAtRestart
         | Mistake::SnapshotsForHeartbeats
-        | Mistake::CompactWithoutFollowers => Kind::Log,
+        | Mistake::CompactWithoutFollowers => SentenceKind::Log,
         Mistake::ChangeBeforeCommitInTerm
         | Mistake::AddWithoutLargerQuorum
         | Mistake::CountEarlierMembership
-        | Mistake::ForgetPast => Kind::Config,
+        | Mistake::ForgetPast => SentenceKind::Config,
         Mistake::ElectSplitWithOldQuorum
         | Mistake::ElectByAppendedSplitNew
         | Mistake::CommitJointWithOneSub
@@ -32,10 +32,12 @@ pub const fn subject(mistake: Mistake) -> Kind {
         | Mistake::PullPastBoundary
         | Mistake::VoteAcrossEpochs
         | Mistake::AppendAcrossEpochs
-        | Mistake::DropBoundaryEarly => Kind::Split,
-        Mistake::ResumeWithoutExchange | Mistake::DecideAlone | Mistake::TwoMergesAtOnce => Kind::Merge,
+        | Mistake::DropBoundaryEarly => SentenceKind::Split,
+        Mistake::ResumeWithoutExchange | Mistake::DecideAlone | Mistake::TwoMergesAtOnce => {
+            SentenceKind::Merge
+        }
         Mistake::ReadFromDeposedLeader | Mistake::RetryWithoutSessions | Mistake::KeepLeaseThroughPause => {
-            Kind::Client
+            SentenceKind::Client
         }
     }
 }
@@ -275,7 +277,14 @@ mod tests {
         let titles: BTreeSet<_> = AnyMistake::all().map(mistake_title).collect();
         let meanings: BTreeSet<_> = AnyMistake::all().map(mistake_meaning).collect();
         assert_eq!((titles.len(), meanings.len()), (AnyMistake::all().count(), AnyMistake::all().count()));
-        for wanted in [Kind::Election, Kind::Log, Kind::Config, Kind::Split, Kind::Merge, Kind::Client] {
+        for wanted in [
+            SentenceKind::Election,
+            SentenceKind::Log,
+            SentenceKind::Config,
+            SentenceKind::Split,
+            SentenceKind::Merge,
+            SentenceKind::Client,
+        ] {
             assert!(Mistake::ALL.into_iter().any(|mistake| subject(mistake) == wanted), "{wanted:?}");
         }
         for mistake in AnyMistake::all() {

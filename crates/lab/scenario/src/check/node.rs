@@ -10,7 +10,7 @@ use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
 use crate::grammar::names::kebab;
-use crate::model::{NodeFact, Pattern, Says};
+use crate::model::{EntryContent, NodeFact, Pattern};
 use crate::write;
 
 use super::chance::check_chance;
@@ -163,10 +163,10 @@ fn check_log(node: &Node, patterns: &[Pattern], node_names: &NodeNames) -> Met {
     let fits = |(entry, pattern): (&std::sync::Arc<Entry>, &Pattern)| {
         entry.id.at == pattern.at
             && match (&pattern.says, &entry.payload) {
-                (None, _) | (Some(Says::Noop), Payload::Noop) | (Some(Says::Config), Payload::Config(_)) => {
-                    true
-                }
-                (Some(Says::Operation(operation)), Payload::Command(command)) => {
+                (None, _)
+                | (Some(EntryContent::Noop), Payload::Noop)
+                | (Some(EntryContent::Config), Payload::Config(_)) => true,
+                (Some(EntryContent::Operation(operation)), Payload::Command(command)) => {
                     *operation == command.operation
                 }
                 _ => false,

@@ -188,7 +188,7 @@ impl Book {
         }
     }
 
-    fn take_challenge_line(&mut self, number: usize, text: &str, line: challenge::Line) {
+    fn take_challenge_line(&mut self, number: usize, text: &str, line: challenge::ChallengeLine) {
         let Some(Step { line: caption_line, instruction: Instruction::Say(caption) }) =
             self.scenario.steps.last_mut()
         else {
@@ -197,7 +197,7 @@ impl Book {
         let mut open = self.challenge.take().unwrap_or_else(|| {
             OpenChallenge::new(*caption_line, caption.text.clone(), self.present, self.like_etcd)
         });
-        if !matches!(line, challenge::Line::End) {
+        if !matches!(line, challenge::ChallengeLine::End) {
             if let Err(what) = open.add_line(line, number) {
                 self.errors.push(whole_line(number, text, what));
             }

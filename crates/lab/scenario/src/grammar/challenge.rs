@@ -5,7 +5,7 @@ use winnow::stream::Location;
 
 use super::statement::Statement;
 use super::{nodes, task};
-use crate::expected::Kind;
+use crate::expected::TokenKind;
 use crate::lex::{self, Read, end, has, maybe, number, quoted, words};
 use crate::like_etcd::LikeEtcd;
 use crate::model::{ChallengeLines, FlashbackLines, Instruction, Present, Step};
@@ -13,8 +13,8 @@ use crate::moves::ACTIONS_MAX;
 use crate::task::Task;
 
 #[derive(Clone, Debug)]
-pub enum Line {
-    OfTask(Box<task::Line>),
+pub enum ChallengeLine {
+    OfTask(Box<task::TaskLine>),
     GoBack { beat: usize },
     Meanwhile,
     Learned(String),
@@ -40,7 +40,7 @@ pub(super) struct OpenChallenge {
 
 /// The line with which a challenge begins.
 pub(super) fn first_line(line: &mut lex::Line<'_>) -> Read<Statement> {
-    task::allow(line).map(|allow| Statement::Challenge(Line::OfTask(Box::new(allow))))
+    task::allow(line).map(|allow| Statement::Challenge(ChallengeLine::OfTask(Box::new(allow))))
 }
 
 /// Fails for a line that is no step. If it is a line of a challenge or a task, the message says how these begin.
@@ -60,16 +60,16 @@ pub(super) fn misplaced(text: &mut lex::Line<'_>, first_word: &str) -> Read<Stat
 /// Any line of a challenge that is no step.
 pub(super) fn line(line: &mut lex::Line<'_>) -> Read<Statement> {
     let own = if let Some(of_task) = maybe(line, task::line) {
-        Line::OfTask(Box::new(of_task))
+        ChallengeLine::OfTask(Box::new(of_task))
     } else if has(line, "go back to step") {
-        Line::GoBack { beat: number(line, Kind::Number)? }
+        ChallengeLine::GoBack { beat: number(line, TokenKind::Number)? }
     } else if has(line, "meanwhile") {
-        Line::Meanwhile
+        ChallengeLine::Meanwhile
     } else if has(line, "learned") {
-        Line::Learned(quoted(line)?)
+        ChallengeLine::Learned(quoted(line)?)
     } else {
         words(line, "end")?;
-        Line::End
+        ChallengeLine::End
     };
     // A step can begin with the same word, as the name of a node.
     end(line).map(|()| Statement::Challenge(own))
@@ -92,24 +92,28 @@ impl OpenChallenge {
     }
 
     /// `number` is the number of the line.
-    pub(super) fn add_line(&mut self, line: Line, number: usize) -> Result<(), String> {
+    pub(super) fn add_line(&mut self, line: ChallengeLine, number: usize) -> Result<(), String> {
         self.section = match &line {
-            Line::GoBack { .. } => Some(Section::Flashback),
-            Line::Meanwhile => Some(Section::Meanwhile),
-            Line::OfTask(line) if matches!(**line, task::Line::Solution) => Some(Section::Solution),
+            ChallengeLine::GoBack { .. } => Some(Section::Flashback),
+            ChallengeLine::Meanwhile => Some(Section::Meanwhile),
+            ChallengeLine::OfTask(line) if matches!(**line, task::TaskLine::Solution) => {
+                Some(Section::Solution)
+            }
             _ => None,
         };
         match line {
-            Line::OfTask(line) => return line.change(&mut self.lines.task, number),
-            Line::GoBack { .. } if self.lines.flashback.is_some() => {
+            ChallengeLine::OfTask(line) => return line.change(&mut self.lines.task, number),
+            ChallengeLine::GoBack { .. } if self.lines.flashback.is_some() => {
                 return Err(t!("a challenge can go back only once").into());
             }
-            Line::GoBack { beat } => self.lines.flashback = Some(FlashbackLines { beat, steps: Vec::new() }),
-            Line::Learned(_) if self.lines.learned.is_some() => {
+            ChallengeLine::GoBack { beat } => {
+                self.lines.flashback = Some(FlashbackLines { beat, steps: Vec::new() })
+            }
+            ChallengeLine::Learned(_) if self.lines.learned.is_some() => {
                 return Err(t!("a challenge can have only one `learned`").into());
             }
-            Line::Learned(text) => self.lines.learned = Some(text),
-            Line::Meanwhile | Line::End => {}
+            ChallengeLine::Learned(text) => self.lines.learned = Some(text),
+            ChallengeLine::Meanwhile | ChallengeLine::End => {}
         }
         Ok(())
     }

@@ -4,7 +4,7 @@ use recraft_protocol::rules::Rule;
 use recraft_sim::codec::LASTS_US_MAX;
 use winnow::stream::Location;
 
-use crate::expected::Kind;
+use crate::expected::TokenKind;
 use crate::lex::{
     Line, Read, first_of, has, has_or_had, has_sign, maybe, note_span, number, one_word, sign, spanned, text,
     time, words,
@@ -65,7 +65,7 @@ fn single(line: &mut Line<'_>) -> Read<Condition> {
 }
 
 /// `4`, `at least 4`, `at most 4`
-fn amount<T: std::str::FromStr>(line: &mut Line<'_>, what: Kind) -> Read<Amount<T>> {
+fn amount<T: std::str::FromStr>(line: &mut Line<'_>, what: TokenKind) -> Read<Amount<T>> {
     if has(line, "at least") {
         number(line, what).map(Amount::AtLeast)
     } else if has(line, "at most") {
@@ -83,7 +83,7 @@ pub(super) fn one_or_more(line: &mut Line<'_>, one: &str, more: &str) -> Read<()
 /// `committed n2 4`
 fn committed(line: &mut Line<'_>) -> Read<Condition> {
     words(line, "committed")?;
-    Ok(Condition::Node { node: who(line)?, fact: NodeFact::Committed(amount(line, Kind::Index)?) })
+    Ok(Condition::Node { node: who(line)?, fact: NodeFact::Committed(amount(line, TokenKind::Index)?) })
 }
 
 fn of_all(line: &mut Line<'_>) -> Read<Condition> {
@@ -122,7 +122,7 @@ fn entry_of(line: &mut Line<'_>) -> Read<EntryOf> {
         return who(line).map(|node| EntryOf { node, index: None });
     }
     words(line, "entry")?;
-    let index = number(line, Kind::Index)?;
+    let index = number(line, TokenKind::Index)?;
     words(line, "of")?;
     Ok(EntryOf { node: who(line)?, index: Some(index) })
 }
@@ -155,12 +155,12 @@ fn of_rule(line: &mut Line<'_>) -> Read<Condition> {
 /// `key x = 1 in c2`, `key x is absent in n3`
 fn of_key(line: &mut Line<'_>) -> Read<Condition> {
     words(line, "key")?;
-    let key = text(line, Kind::Key)?;
+    let key = text(line, TokenKind::Key)?;
     let value = if has(line, "is absent") {
         None
     } else {
         sign(line, "=")?;
-        Some(text(line, Kind::Value)?)
+        Some(text(line, TokenKind::Value)?)
     };
     words(line, "in")?;
     if let Some(cluster) = maybe(line, cluster) {
@@ -211,7 +211,7 @@ fn of_client(line: &mut Line<'_>) -> Read<Condition> {
         ClientFact::Waits
     } else {
         words(line, "reads")?;
-        ClientFact::Reads(if has(line, "nothing") { None } else { Some(text(line, Kind::Value)?) })
+        ClientFact::Reads(if has(line, "nothing") { None } else { Some(text(line, TokenKind::Value)?) })
     };
     Ok(Condition::Client { client, fact })
 }
@@ -229,7 +229,7 @@ fn of_cluster(line: &mut Line<'_>) -> Read<Condition> {
     } else if has(line, "can commit") {
         ClusterFact::CanCommit(true)
     } else if has(line, "survives") {
-        let crashes = amount(line, Kind::Nodes)?;
+        let crashes = amount(line, TokenKind::Nodes)?;
         one_or_more(line, "crash", "crashes")?;
         ClusterFact::Survives(crashes)
     } else if has(line, "cannot commit") {
@@ -241,7 +241,7 @@ fn of_cluster(line: &mut Line<'_>) -> Read<Condition> {
     } else if has(line, "learners") {
         ClusterFact::Learners(node_set(line)?)
     } else if has(line, "epoch") {
-        ClusterFact::Epoch(amount(line, Kind::Epoch)?)
+        ClusterFact::Epoch(amount(line, TokenKind::Epoch)?)
     } else if has(line, "quorum") {
         ClusterFact::Quorum(count(line)? as usize)
     } else if has(line, "stage") {
@@ -311,7 +311,7 @@ fn role(line: &mut Line<'_>) -> Read<NodeFact> {
         return Ok(NodeFact::HasSnapshot);
     }
     if has(line, "received") {
-        let snapshots = amount(line, Kind::Number)?;
+        let snapshots = amount(line, TokenKind::Number)?;
         return one_or_more(line, "snapshot", "snapshots").map(|()| NodeFact::Received(snapshots));
     }
     if has(line, "has deleted entries") {
@@ -330,13 +330,13 @@ fn chance(line: &mut Line<'_>) -> Read<NodeFact> {
         return Ok(NodeFact::CanCommit);
     }
     if has(line, "can get") {
-        let votes = amount(line, Kind::Number)?;
+        let votes = amount(line, TokenKind::Number)?;
         return one_or_more(line, "vote", "votes").map(|()| NodeFact::CanGet(votes));
     }
     if has(line, "conflicts with") {
         let other = who(line)?;
         words(line, "in")?;
-        let entries = amount(line, Kind::Entries)?;
+        let entries = amount(line, TokenKind::Entries)?;
         return one_or_more(line, "entry", "entries").map(|()| NodeFact::Conflicts(other, entries));
     }
     if has(line, "needs a snapshot from") {
@@ -368,7 +368,7 @@ fn being(line: &mut Line<'_>) -> Read<NodeFact> {
 fn log_fact(line: &mut Line<'_>) -> Read<NodeFact> {
     words(line, "log")?;
     if has(line, "has") {
-        let length = amount(line, Kind::Entries)?;
+        let length = amount(line, TokenKind::Entries)?;
         return one_or_more(line, "entry", "entries").map(|()| NodeFact::LogLength(length));
     }
     words(line, "is")?;
@@ -380,13 +380,13 @@ fn log_fact(line: &mut Line<'_>) -> Read<NodeFact> {
 
 fn numbers(line: &mut Line<'_>) -> Read<NodeFact> {
     if has(line, "term") {
-        return amount(line, Kind::Term).map(NodeFact::Term);
+        return amount(line, TokenKind::Term).map(NodeFact::Term);
     }
     if has(line, "epoch") {
-        return amount(line, Kind::Epoch).map(NodeFact::Epoch);
+        return amount(line, TokenKind::Epoch).map(NodeFact::Epoch);
     }
     if has_or_had(line, "committed", "has committed") {
-        return amount(line, Kind::Index).map(NodeFact::Committed);
+        return amount(line, TokenKind::Index).map(NodeFact::Committed);
     }
     words(line, "voted for")?;
     let whom: Option<Who> = if has(line, "nobody") { None } else { Some(who(line)?) };
@@ -411,6 +411,6 @@ fn crossing(line: &mut Line<'_>) -> Read<NodeFact> {
         let ways = [("counting", "counted"), ("notice", "notified"), ("pull", "pulled")];
         return one_word(line, &ways).map(NodeFact::Crossed);
     }
-    let many: usize = number(line, Kind::Boundaries)?;
+    let many: usize = number(line, TokenKind::Boundaries)?;
     one_or_more(line, "boundary", "boundaries").map(|()| NodeFact::Boundaries(many))
 }

@@ -9,7 +9,7 @@ use recraft_sim::setup::Setup;
 
 use super::{Statement, nodes, read, repeat, whole_line};
 use crate::error::ScenarioError;
-use crate::expected::Kind;
+use crate::expected::TokenKind;
 use crate::lex::{Line, Notes, Read, end, has, has_sign, number, one_word, words};
 
 /// Makes these choices independent of the other random numbers of a run.
@@ -47,7 +47,7 @@ pub(super) fn line(line: &mut Line<'_>) -> Read<Drawing> {
 /// The lines that give a text its structure. All others are errors here, and are read later.
 pub(super) fn structure(input: &mut Line<'_>) -> Read<Statement> {
     if has(input, "seed") {
-        return number(input, Kind::Number).map(Statement::Seed);
+        return number(input, TokenKind::Number).map(Statement::Seed);
     }
     let separator = |line: &mut Line<'_>| one_word(line, &[("or", Drawing::Or), ("and", Drawing::And)]);
     match crate::lex::maybe(input, line).or_else(|| crate::lex::maybe(input, separator)) {

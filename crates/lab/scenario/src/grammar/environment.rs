@@ -4,7 +4,7 @@ use recraft_protocol::settings::Delay;
 use recraft_sim::command::Command;
 use recraft_sim::environment::{Change, LinkSetup, Region};
 
-use crate::expected::Kind;
+use crate::expected::TokenKind;
 use crate::lex::{Line, Read, has, has_sign, maybe, number, percent, sign, spanned, time, words};
 use crate::model::{Order, Who};
 use crate::source::SpanKind;
@@ -77,7 +77,7 @@ fn link_setup(line: &mut Line<'_>) -> Read<LinkSetup> {
             setup.loss_ppm = Some(percent(line)?);
         } else {
             words(line, "bandwidth")?;
-            setup.bytes_per_second = Some(number(line, Kind::Bytes)?);
+            setup.bytes_per_second = Some(number(line, TokenKind::Bytes)?);
             words(line, "bytes per second")?;
         }
         if !has(line, "and") {

@@ -4,7 +4,7 @@ use recraft_i18n::t;
 use recraft_sim::setup::LONGEST_US;
 use winnow::stream::{Location, Stream};
 
-use crate::expected::Kind;
+use crate::expected::TokenKind;
 use crate::lex::{Line, Notes, Read, has, has_sign, number, percent, quoted, spanned, time, words, wrong};
 use crate::model::{Instruction, Observed, Quantity, RealProgram};
 use crate::source::{RUNS_MAX, SpanKind};
@@ -45,7 +45,7 @@ pub(super) fn measure(line: &mut Line<'_>) -> Read<Instruction> {
 pub(super) fn statement(line: &mut Line<'_>) -> Read<Statement> {
     let from = line.current_token_start();
     if has(line, "seeds") {
-        return match number(line, Kind::Number)? {
+        return match number(line, TokenKind::Number)? {
             seeds @ 1..=RUNS_MAX => Ok(Statement::Seeds(seeds)),
             _ => wrong(line, from, t!("an experiment can have 1 to {limit} runs", limit = RUNS_MAX)),
         };

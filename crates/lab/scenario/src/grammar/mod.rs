@@ -37,13 +37,13 @@ use self::book::Book;
 use self::drawing::{Chooser, Drawing};
 pub use self::statement::Statement;
 use crate::error::{Problem, ScenarioError};
-use crate::expected::Kind;
+use crate::expected::TokenKind;
 use crate::hint;
 use crate::lex::{
     Line, Notes, Read, blanks, end, first_of, has, has_or_had, has_sign, maybe, next_word, number, quoted,
     spanned, time, word_as, words, wrong,
 };
-use crate::model::{Instruction, Order, Says, Scenario};
+use crate::model::{EntryContent, Instruction, Order, Scenario};
 use crate::source::{Outline, Span, SpanKind};
 use crate::typed::{self, Plain, is_blank};
 
@@ -258,7 +258,7 @@ fn read<'a, T>(
 fn header(line: &mut Line<'_>) -> Read<()> {
     words(line, "recraft scenario")?;
     let from = line.current_token_start();
-    match number::<u32>(line, Kind::Version)? {
+    match number::<u32>(line, TokenKind::Version)? {
         VERSION => Ok(()),
         other => wrong(
             line,
@@ -328,7 +328,7 @@ fn statement(line: &mut Line<'_>, book: &Book) -> Read<Statement> {
 fn repeat(line: &mut Line<'_>) -> Read<Statement> {
     if has(line, "repeat") {
         let from = line.current_token_start();
-        let times = number(line, Kind::Number)?;
+        let times = number(line, TokenKind::Number)?;
         words(line, "times")?;
         let _ = has_sign(line, ":");
         return match times {
@@ -351,13 +351,13 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
         return quoted(line).map(Statement::Learned);
     }
     if has(line, "after lesson") {
-        return word_as(line, Kind::Lesson, |word| Some(word.to_owned())).map(Statement::After);
+        return word_as(line, TokenKind::Lesson, |word| Some(word.to_owned())).map(Statement::After);
     }
     let is_doubtful = has(line, "doubtful logs after");
     if is_doubtful || has(line, "plausible logs after") {
         let from = line.current_token_start();
-        let least: Term = number(line, Kind::Term)?;
-        let most = if has(line, "to") { number(line, Kind::Term)? } else { least };
+        let least: Term = number(line, TokenKind::Term)?;
+        let most = if has(line, "to") { number(line, TokenKind::Term)? } else { least };
         if most.max(least) > TERMS_MAX {
             return wrong(line, from, t!("there can be at most {limit} terms", limit = TERMS_MAX));
         }
@@ -369,7 +369,7 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
         });
     }
     if has(line, "seed") {
-        return number(line, Kind::Number).map(Statement::Seed);
+        return number(line, TokenKind::Number).map(Statement::Seed);
     }
     if has(line, "chance keyed") {
         return Ok(Statement::Chance(Chance::Keyed));
@@ -396,7 +396,7 @@ fn beginning(line: &mut Line<'_>) -> Read<Statement> {
 fn initial_data(line: &mut Line<'_>) -> Read<Statement> {
     words(line, "data")?;
     let from = line.current_token_start();
-    let bytes = number(line, Kind::Bytes)?;
+    let bytes = number(line, TokenKind::Bytes)?;
     if bytes > DATA_MAX {
         return wrong(line, from, t!("the data can have at most {limit} bytes", limit = DATA_MAX));
     }
@@ -407,7 +407,7 @@ fn initial_data(line: &mut Line<'_>) -> Read<Statement> {
 fn edition(line: &mut Line<'_>) -> Read<Statement> {
     words(line, "edition")?;
     let from = line.current_token_start();
-    match Edition::try_from(number::<u32>(line, Kind::Number)?) {
+    match Edition::try_from(number::<u32>(line, TokenKind::Number)?) {
         Ok(edition) => Ok(Statement::Edition(edition)),
         Err(_) => wrong(
             line,
@@ -461,14 +461,14 @@ fn stage(line: &mut Line<'_>) -> Read<Statement> {
     let mut term = None;
     while goes_on {
         if has(line, "term") {
-            term = Some(number(line, Kind::Term)?);
+            term = Some(number(line, TokenKind::Term)?);
         } else if has(line, "vote") {
             stage.vote = Some(nodes::node_id(line)?);
         } else if has(line, "log") {
             stage.log = staged_log(line)?;
         } else {
             words(line, "committed")?;
-            stage.commit = number(line, Kind::Index)?;
+            stage.commit = number(line, TokenKind::Index)?;
         }
         goes_on = has_sign(line, ",");
     }
@@ -481,9 +481,9 @@ fn staged_log(line: &mut Line<'_>) -> Read<Vec<StagedEntry>> {
     let mut entries = Vec::new();
     for pattern in nodes::log(line)? {
         let operation = match pattern.says {
-            None | Some(Says::Noop) => None,
-            Some(Says::Operation(operation)) => Some(operation),
-            Some(Says::Config) => {
+            None | Some(EntryContent::Noop) => None,
+            Some(EntryContent::Operation(operation)) => Some(operation),
+            Some(EntryContent::Config) => {
                 return wrong(
                     line,
                     from,

@@ -7,7 +7,7 @@ use recraft_checks::Property;
 use recraft_protocol::message::Body;
 use recraft_sim::flight::Cargo;
 
-use crate::expected::{Expected, Kind};
+use crate::expected::{Expected, TokenKind};
 use crate::lex::{Line, Read, missing, word_as};
 
 /// The reasons of refusals, and the names of the preconditions that they belong to.
@@ -48,7 +48,7 @@ const STAGES: &[&str] =
     &["stable", "changing", "joint", "split-entering", "split-leaving", "merge-prepared", "merge-leaving"];
 
 pub(super) fn message_kind(line: &mut Line<'_>) -> Read<String> {
-    named(line, Kind::KindOfMessage, &kinds_of_messages())
+    named(line, TokenKind::KindOfMessage, &kinds_of_messages())
 }
 
 /// All kinds of messages: those between nodes, and those of clients and of the manager.
@@ -59,24 +59,24 @@ pub fn kinds_of_messages() -> Vec<String> {
 }
 
 pub(super) fn refusal(line: &mut Line<'_>) -> Read<String> {
-    one_of(line, Kind::Reason, REFUSALS)
+    one_of(line, TokenKind::Reason, REFUSALS)
 }
 
 pub(super) fn stage(line: &mut Line<'_>) -> Read<String> {
-    one_of(line, Kind::Stage, STAGES)
+    one_of(line, TokenKind::Stage, STAGES)
 }
 
 pub(super) fn property(line: &mut Line<'_>) -> Read<Property> {
-    named(line, Kind::Property, &Property::ALL)
+    named(line, TokenKind::Property, &Property::ALL)
 }
 
-fn one_of(line: &mut Line<'_>, what: Kind, names: &[&str]) -> Read<String> {
+fn one_of(line: &mut Line<'_>, what: TokenKind, names: &[&str]) -> Read<String> {
     named(line, what, names).map(str::to_owned)
 }
 
 /// Reads the name of one of these. If there is none, every name is expected, so that the error can suggest
 /// the right one.
-pub(super) fn named<T: Clone + Display>(line: &mut Line<'_>, what: Kind, all: &[T]) -> Read<T> {
+pub(super) fn named<T: Clone + Display>(line: &mut Line<'_>, what: TokenKind, all: &[T]) -> Read<T> {
     let read = word_as(line, what, |word| all.iter().find(|one| one.to_string() == word).cloned());
     if read.is_err() {
         for one in all {

@@ -9,12 +9,12 @@ use recraft_sim::environment::{NAME_MAX, is_region_name};
 use winnow::error::EmptyError;
 use winnow::stream::{Location, Stream};
 
-use crate::expected::{Expected, Kind};
+use crate::expected::{Expected, TokenKind};
 use crate::lex::{
     Line, Read, digits, first_of, has, has_sign, maybe, missing, next_word, note_span, number, numbered,
     quoted, sign, spanned, text, word_as, words, wrong,
 };
-use crate::model::{Group, Pattern, Pick, Pool, Says, Who};
+use crate::model::{EntryContent, Group, Pattern, Pick, Pool, Who};
 use crate::source::SpanKind;
 
 use super::conditions;
@@ -28,7 +28,7 @@ pub(super) fn node_id(line: &mut Line<'_>) -> Read<NodeId> {
 
 fn written_id(line: &mut Line<'_>) -> Read<NodeId> {
     let from = line.current_token_start();
-    let node = NodeId(numbered(line, "n", Kind::Node)?);
+    let node = NodeId(numbered(line, "n", TokenKind::Node)?);
     note_span(line, from, SpanKind::Node(node));
     Ok(node)
 }
@@ -39,15 +39,15 @@ fn meant(line: &Line<'_>, node: NodeId) -> NodeId {
 }
 
 pub(super) fn cluster(line: &mut Line<'_>) -> Read<ClusterId> {
-    spanned(line, SpanKind::Cluster, |line| numbered(line, "c", Kind::Cluster)).map(ClusterId)
+    spanned(line, SpanKind::Cluster, |line| numbered(line, "c", TokenKind::Cluster)).map(ClusterId)
 }
 
 pub(super) fn client(line: &mut Line<'_>) -> Read<ClientId> {
-    numbered(line, "k", Kind::Client).map(ClientId)
+    numbered(line, "k", TokenKind::Client).map(ClientId)
 }
 
 pub(super) fn transaction(line: &mut Line<'_>) -> Read<TxId> {
-    numbered(line, "tx", Kind::Transaction).map(TxId)
+    numbered(line, "tx", TokenKind::Transaction).map(TxId)
 }
 
 /// A node: `n3`, a name that the scenario gave to a node, `the leader of c1`, `a follower of c1`.
@@ -76,7 +76,7 @@ fn by_name(line: &mut Line<'_>) -> Read<Who> {
         let similar = || names.iter().find(|name| notes.is_same(word, name));
         names.contains(word).then(|| word.to_owned()).or_else(|| similar().cloned())
     };
-    let name = word_as(line, Kind::NameOfNode, known)?;
+    let name = word_as(line, TokenKind::NameOfNode, known)?;
     notes.spell(from, written, &name);
     Ok(Who::Named(name))
 }
@@ -268,7 +268,7 @@ fn keys(line: &mut Line<'_>) -> Read<KeyRanges> {
 }
 
 fn range(line: &mut Line<'_>) -> Read<KeyRange> {
-    let key = |line: &mut Line<'_>| text(line, Kind::Key);
+    let key = |line: &mut Line<'_>| text(line, TokenKind::Key);
     if has(line, "up to") {
         return key(line).map(|end| KeyRange { start: String::new(), end: Some(end) });
     }
@@ -284,22 +284,22 @@ pub(super) fn operation(line: &mut Line<'_>) -> Read<Operation> {
         return assignment(line).map(|(key, value)| Operation::Put { key, value });
     }
     if has_verb(line, "get") {
-        return shared(line, Kind::Key).map(|key| Operation::Get { key });
+        return shared(line, TokenKind::Key).map(|key| Operation::Get { key });
     }
     if has_verb(line, "append") {
-        let value = shared(line, Kind::Value)?;
+        let value = shared(line, TokenKind::Value)?;
         words(line, "to")?;
-        return shared(line, Kind::Key).map(|key| Operation::Append { key, value });
+        return shared(line, TokenKind::Key).map(|key| Operation::Append { key, value });
     }
     if has_verb(line, "delete") {
-        return shared(line, Kind::Key).map(|key| Operation::Delete { key });
+        return shared(line, TokenKind::Key).map(|key| Operation::Delete { key });
     }
     if !has_verb(line, "set") {
         return nothing();
     }
     let (key, value) = assignment(line)?;
     words(line, "if it is")?;
-    let expected = if has(line, "absent") { None } else { Some(shared(line, Kind::Value)?) };
+    let expected = if has(line, "absent") { None } else { Some(shared(line, TokenKind::Value)?) };
     Ok(Operation::CompareAndSet { key, expected, value })
 }
 
@@ -308,14 +308,14 @@ fn has_verb(line: &mut Line<'_>, verb: &str) -> bool {
     has(line, &format!("{verb}s")) || has(line, verb)
 }
 
-fn shared(line: &mut Line<'_>, what: Kind) -> Read<Text> {
+fn shared(line: &mut Line<'_>, what: TokenKind) -> Read<Text> {
     text(line, what).map(Text::from)
 }
 
 fn assignment(line: &mut Line<'_>) -> Read<(Text, Text)> {
-    let key = shared(line, Kind::Key)?;
+    let key = shared(line, TokenKind::Key)?;
     sign(line, "=")?;
-    Ok((key, shared(line, Kind::Value)?))
+    Ok((key, shared(line, TokenKind::Value)?))
 }
 
 /// A log: `empty`, or entries such as `1 1 2(x = 1) 1.0(noop)`.
@@ -332,7 +332,7 @@ pub(super) fn log(line: &mut Line<'_>) -> Read<Vec<Pattern>> {
 
 fn entry(line: &mut Line<'_>) -> Read<Pattern> {
     let start = line.checkpoint();
-    let at = word_as(line, Kind::TermOfEntry, time_of_entry)?;
+    let at = word_as(line, TokenKind::TermOfEntry, time_of_entry)?;
     // After a term, `2(` begins the content of an entry.
     let says = if has_sign(line, "(") { Some(says(line)?) } else { None };
     if says.is_some() && !has_sign(line, ")") {
@@ -349,17 +349,17 @@ fn time_of_entry(word: &str) -> Option<EpochTerm> {
     }
 }
 
-fn says(line: &mut Line<'_>) -> Read<Says> {
+fn says(line: &mut Line<'_>) -> Read<EntryContent> {
     if has(line, "noop") {
-        return Ok(Says::Noop);
+        return Ok(EntryContent::Noop);
     }
     if has(line, "config") {
-        return Ok(Says::Config);
+        return Ok(EntryContent::Config);
     }
     if let Some(operation) = maybe(line, operation) {
-        return Ok(Says::Operation(operation));
+        return Ok(EntryContent::Operation(operation));
     }
-    assignment(line).map(|(key, value)| Says::Operation(Operation::Put { key, value }))
+    assignment(line).map(|(key, value)| EntryContent::Operation(Operation::Put { key, value }))
 }
 
 /// A new name for a node.
@@ -369,7 +369,7 @@ pub(super) fn new_name(line: &mut Line<'_>) -> Read<String> {
         let first = word.chars().next().is_some_and(char::is_alphabetic);
         (first && word.chars().all(char::is_alphanumeric)).then(|| word.to_owned())
     };
-    let name = spanned(line, SpanKind::Name, |line| word_as(line, Kind::NewName, letters))?;
+    let name = spanned(line, SpanKind::Name, |line| word_as(line, TokenKind::NewName, letters))?;
     unless_reserved(line, from, name)
 }
 
@@ -380,7 +380,7 @@ pub(super) fn region_name(line: &mut Line<'_>) -> Read<String> {
         if line.starts_with('"') {
             return quoted(line);
         }
-        word_as(line, Kind::Region, |word| Some(word.to_owned()))
+        word_as(line, TokenKind::Region, |word| Some(word.to_owned()))
     })?;
     if name.ends_with('-') && line.starts_with('>') {
         return wrong(line, from, t!("put a space before `->`").into());
@@ -443,7 +443,7 @@ const RESERVED: &[&str] = &[
 
 pub(super) fn count(line: &mut Line<'_>) -> Read<u32> {
     let from = line.current_token_start();
-    match number::<u32>(line, Kind::Nodes)? {
+    match number::<u32>(line, TokenKind::Nodes)? {
         many if many > LIST_MAX => {
             wrong(line, from, t!("there can be at most {limit} nodes", limit = LIST_MAX))
         }

@@ -10,7 +10,7 @@ use recraft_sim::placement::Clients;
 use recraft_sim::turn::Answer;
 use winnow::stream::Location;
 
-use crate::expected::Kind;
+use crate::expected::TokenKind;
 use crate::lex::{
     Line, Read, first_of, has, has_or_had, has_sign, maybe, note_span, number, numbered, one_word, percent,
     quoted, sign, spanned, time, words, wrong,
@@ -210,7 +210,7 @@ fn decide(line: &mut Line<'_>) -> Read<Order> {
 fn answer(line: &mut Line<'_>) -> Read<Answer> {
     sign(line, ":")?;
     let answer = if has(line, "keep") {
-        Answer::Keep(number(line, Kind::Index)?)
+        Answer::Keep(number(line, TokenKind::Index)?)
     } else {
         let questions = [
             ("vote", Answer::Vote as fn(bool) -> Answer),
@@ -226,11 +226,11 @@ fn answer(line: &mut Line<'_>) -> Read<Answer> {
 }
 
 fn up_to(line: &mut Line<'_>) -> Read<Option<u64>> {
-    if has(line, "up to index") { number(line, Kind::Index).map(Some) } else { Ok(None) }
+    if has(line, "up to index") { number(line, TokenKind::Index).map(Some) } else { Ok(None) }
 }
 
 fn which(line: &mut Line<'_>) -> Read<Which> {
-    if let Some(id) = maybe(line, |line| numbered(line, "m", Kind::Message)) {
+    if let Some(id) = maybe(line, |line| numbered(line, "m", TokenKind::Message)) {
         return Ok(Which::One(FlightId(u64::from(id))));
     }
     let place = if has(line, "the") { Some(place(line)?) } else { None };
@@ -283,7 +283,7 @@ fn load(line: &mut Line<'_>) -> Read<Order> {
 /// `load 3 clients in west, pausing 30ms`. With a region, these are two commands.
 pub(super) fn start_load(line: &mut Line<'_>) -> Read<Vec<Order>> {
     words(line, "load")?;
-    let clients = number(line, Kind::Clients)?;
+    let clients = number(line, TokenKind::Clients)?;
     words(line, "clients")?;
     let region = maybe(line, environment::place_of_clients);
     let _ = has_sign(line, ",");
@@ -472,7 +472,7 @@ fn last_entries(line: &mut Line<'_>) -> Read<u64> {
     if has(line, "entry") {
         return Ok(1);
     }
-    let count = number(line, Kind::Entries)?;
+    let count = number(line, TokenKind::Entries)?;
     one_or_more(line, "entry", "entries")?;
     Ok(count)
 }

@@ -7,7 +7,7 @@ use recraft_sim::like::Like;
 use recraft_sim::setup::NetworkSetup;
 use winnow::stream::Location;
 
-use crate::expected::Kind;
+use crate::expected::TokenKind;
 use crate::lex::{
     Line, Read, has, has_or_had, has_sign, maybe, note_span, number, one_word, percent, spanned, time, words,
 };
@@ -94,7 +94,7 @@ pub(super) fn on_off(line: &mut Line<'_>) -> Read<bool> {
     one_word(line, &[("on", true), ("off", false)])
 }
 
-fn limit(line: &mut Line<'_>, what: Kind) -> Read<Option<u32>> {
+fn limit(line: &mut Line<'_>, what: TokenKind) -> Read<Option<u32>> {
     if has(line, "off") { Ok(None) } else { number(line, what).map(Some) }
 }
 
@@ -119,7 +119,7 @@ fn network(line: &mut Line<'_>, network: &mut NetworkSetup) -> Read<()> {
         network.bytes_per_second = if has(line, "unlimited") {
             None
         } else {
-            let rate = number(line, Kind::Bytes)?;
+            let rate = number(line, TokenKind::Bytes)?;
             words(line, "bytes per second")?;
             Some(rate)
         };
@@ -134,15 +134,18 @@ fn extension(line: &mut Line<'_>, extensions: &mut Extensions, like_etcd: &mut L
     if has_or_had(line, "fast backtracking", "fast backup") {
         extensions.fast_backup = on_off(line)?;
     } else if has(line, "window") {
-        extensions.window = number(line, Kind::Messages)?;
+        extensions.window = number(line, TokenKind::Messages)?;
     } else if has(line, "batch") {
-        extensions.batch = number(line, Kind::Entries)?;
+        extensions.batch = number(line, TokenKind::Entries)?;
     } else if has(line, "compaction") {
         let after = has(line, "after");
-        extensions.compact_after =
-            if after { number(line, Kind::Entries).map(Some)? } else { limit(line, Kind::Entries)? };
+        extensions.compact_after = if after {
+            number(line, TokenKind::Entries).map(Some)?
+        } else {
+            limit(line, TokenKind::Entries)?
+        };
     } else if has(line, "chunks") {
-        extensions.chunk = limit(line, Kind::Items)?;
+        extensions.chunk = limit(line, TokenKind::Items)?;
     } else if has(line, "sessions") {
         extensions.sessions = on_off(line)?;
     } else if has(line, "pre-vote") {
@@ -185,7 +188,7 @@ fn mistake(line: &mut Line<'_>, mistakes: &mut Mistakes) -> Read<()> {
         return Ok(());
     }
     words(line, "mistake")?;
-    let mistake = named(line, Kind::Mistake, &AnyMistake::all().collect::<Vec<_>>())?;
+    let mistake = named(line, TokenKind::Mistake, &AnyMistake::all().collect::<Vec<_>>())?;
     *mistakes = mistakes.switched(mistake, !has(line, "off"));
     Ok(())
 }

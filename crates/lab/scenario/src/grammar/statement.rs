@@ -26,7 +26,7 @@ pub enum Statement {
     Chance(Chance),
     Edition(Edition),
     ShowOnlyNamed,
-    Show(Vec<lesson::Kind>),
+    Show(Vec<lesson::SymbolKind>),
     ShowLogs,
     Cluster(ClusterSetup),
     /// Cluster c1, with so many nodes.
@@ -62,8 +62,8 @@ pub enum Statement {
     ObservedWithoutMajority,
     /// Steps. A line such as `after 1s: crash n1` has several.
     Story(Vec<Instruction>),
-    Task(task::Line),
-    Challenge(challenge::Line),
+    Task(task::TaskLine),
+    Challenge(challenge::ChallengeLine),
     /// Read the lines up to `end` this many times.
     Repeat(u32),
     /// A line that leaves something to the seed, such as `one of`.

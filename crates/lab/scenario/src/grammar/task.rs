@@ -3,14 +3,14 @@
 use recraft_i18n::t;
 use winnow::stream::Stream;
 
-use crate::expected::Kind;
+use crate::expected::TokenKind;
 use crate::lex::{self, Read, first_of, has, has_sign, maybe, number, quoted, time, words};
 use crate::task::{ActionKind, GOALS_MAX, Goal, Task};
 
 use super::{conditions, nodes};
 
 #[derive(Clone, Debug)]
-pub enum Line {
+pub enum TaskLine {
     Task(String),
     Allow(Vec<ActionKind>),
     Actions(u32),
@@ -22,43 +22,43 @@ pub enum Line {
 }
 
 /// `task "…"`
-pub(super) fn task(line: &mut lex::Line<'_>) -> Read<Line> {
+pub(super) fn task(line: &mut lex::Line<'_>) -> Read<TaskLine> {
     words(line, "task")?;
-    quoted(line).map(Line::Task)
+    quoted(line).map(TaskLine::Task)
 }
 
 /// A line after `task` and before `solution`.
-pub(super) fn line(line: &mut lex::Line<'_>) -> Read<Line> {
+pub(super) fn line(line: &mut lex::Line<'_>) -> Read<TaskLine> {
     first_of(
         line,
         &[
-            |line| words(line, "goal").and_then(|()| goal(line)).map(Line::Goal),
-            |line| words(line, "never").and_then(|()| goal(line)).map(Line::Never),
+            |line| words(line, "goal").and_then(|()| goal(line)).map(TaskLine::Goal),
+            |line| words(line, "never").and_then(|()| goal(line)).map(TaskLine::Never),
             allow,
             at_most,
-            |line| words(line, "hint").and_then(|()| quoted(line)).map(Line::Hint),
-            |line| words(line, "solution").map(|()| Line::Solution),
+            |line| words(line, "hint").and_then(|()| quoted(line)).map(TaskLine::Hint),
+            |line| words(line, "solution").map(|()| TaskLine::Solution),
         ],
     )
 }
 
 /// `allow crash, restart`
-pub(super) fn allow(line: &mut lex::Line<'_>) -> Read<Line> {
+pub(super) fn allow(line: &mut lex::Line<'_>) -> Read<TaskLine> {
     words(line, "allow")?;
-    nodes::list(line, action).map(Line::Allow)
+    nodes::list(line, action).map(TaskLine::Allow)
 }
 
 /// `at most 6 actions`, `at most 20s`
-fn at_most(line: &mut lex::Line<'_>) -> Read<Line> {
+fn at_most(line: &mut lex::Line<'_>) -> Read<TaskLine> {
     words(line, "at most")?;
     if let Some(us) = maybe(line, time) {
-        return Ok(Line::Lasts(us.min(super::LASTS_US_MAX)));
+        return Ok(TaskLine::Lasts(us.min(super::LASTS_US_MAX)));
     }
-    let actions = number(line, Kind::Actions)?;
+    let actions = number(line, TokenKind::Actions)?;
     if !has(line, "action") {
         words(line, "actions")?;
     }
-    Ok(Line::Actions(actions))
+    Ok(TaskLine::Actions(actions))
 }
 
 fn action(line: &mut lex::Line<'_>) -> Read<ActionKind> {
@@ -84,7 +84,7 @@ fn goal(line: &mut lex::Line<'_>) -> Read<Goal> {
     Ok(Goal { line: 0, text, condition, for_us, otherwise })
 }
 
-impl Line {
+impl TaskLine {
     /// Adds what the line says to the task. `number` is the number of the line.
     pub(super) fn add_to(self, task: &mut Option<Task>, number: usize) -> Result<(), String> {
         let Some(task) = task else {

@@ -6,7 +6,7 @@ use winnow::stream::Location;
 
 use super::statement::Statement;
 use super::{conditions, nodes};
-use crate::expected::Kind;
+use crate::expected::TokenKind;
 use crate::lex::{
     Line, Read, first_of, has, has_or_had, has_sign, maybe, number, one_word, quoted, word_as, words, wrong,
 };
@@ -31,7 +31,7 @@ pub(super) fn say(line: &mut Line<'_>) -> Read<Instruction> {
     }
     let mut button = None;
     if has(line, "then scenario") {
-        let name = word_as(line, Kind::Scenario, |word| Some(word.to_owned()))?;
+        let name = word_as(line, TokenKind::Scenario, |word| Some(word.to_owned()))?;
         see.push(Link::SideRoad { name, button: quoted(line)? });
     } else if has(line, "then") {
         button = Some(quoted(line)?);
@@ -42,11 +42,11 @@ pub(super) fn say(line: &mut Line<'_>) -> Read<Instruction> {
 fn link(line: &mut Line<'_>) -> Read<Link> {
     let name = |word: &str| Some(word.to_owned());
     if has(line, "lesson") {
-        return word_as(line, Kind::Lesson, name).map(Link::Lesson);
+        return word_as(line, TokenKind::Lesson, name).map(Link::Lesson);
     }
     if has(line, "view") {
         let known = |word: &str| (VIEWS.contains(&word) || word == "logs").then(|| word.to_owned());
-        return word_as(line, Kind::View, known).map(Link::View);
+        return word_as(line, TokenKind::View, known).map(Link::View);
     }
     if has(line, "source") {
         let title = quoted(line)?;
@@ -58,7 +58,7 @@ fn link(line: &mut Line<'_>) -> Read<Link> {
         return Ok(Link::Source { title, url });
     }
     words(line, "scenario")?;
-    word_as(line, Kind::Scenario, name).map(Link::Scenario)
+    word_as(line, TokenKind::Scenario, name).map(Link::Scenario)
 }
 
 fn shown(line: &mut Line<'_>) -> Read<Shown> {
@@ -69,7 +69,7 @@ fn shown(line: &mut Line<'_>) -> Read<Shown> {
             |line| nodes::client(line).map(Shown::Client),
             |line| nodes::who(line).map(Shown::Node),
             |line| kind(line).map(Shown::Kind),
-            |line| words(line, "entry").and_then(|()| number(line, Kind::Number)).map(Shown::Index),
+            |line| words(line, "entry").and_then(|()| number(line, TokenKind::Number)).map(Shown::Index),
             |line| words(line, "logs").map(|()| Shown::Layout(Layout::Logs)),
             |line| words(line, "ring").map(|()| Shown::Layout(Layout::Ring)),
             |line| words(line, "chances").map(|()| Shown::Layout(Layout::Chances)),
@@ -86,8 +86,8 @@ fn group(line: &mut Line<'_>) -> Read<Shown> {
     Ok(Shown::Group { nodes, of: nodes::subjects(line)? })
 }
 
-fn kind(line: &mut Line<'_>) -> Read<lesson::Kind> {
-    one_word(line, &lesson::Kind::WORDS)
+fn kind(line: &mut Line<'_>) -> Read<lesson::SymbolKind> {
+    one_word(line, &lesson::SymbolKind::WORDS)
 }
 
 /// `show only what is named`, `show logs`, `show entries and clients`
@@ -99,7 +99,7 @@ pub(super) fn show(line: &mut Line<'_>) -> Read<Statement> {
         return Ok(Statement::ShowLogs);
     }
     if has_or_had(line, "show terms", "showing terms") {
-        let mut kinds = vec![lesson::Kind::Terms];
+        let mut kinds = vec![lesson::SymbolKind::Terms];
         if has_sign(line, ",") || has(line, "and") {
             kinds.extend(nodes::list(line, kind)?);
         }

@@ -96,11 +96,11 @@ pub enum NodeFact {
 pub struct Pattern {
     pub at: EpochTerm,
     /// The content of the entry, if it matters.
-    pub says: Option<Says>,
+    pub says: Option<EntryContent>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Says {
+pub enum EntryContent {
     Noop,
     Config,
     Operation(Operation),

@@ -32,7 +32,7 @@ pub struct Scenario {
     /// Whether a kind of mark waits until a caption names it, and what a caption does not name steps back.
     pub shows_only_named: bool,
     /// The kinds of marks that each caption shows.
-    pub kept: Vec<lesson::Kind>,
+    pub kept: Vec<lesson::SymbolKind>,
     /// The layout of the stage, unless a caption names another one.
     pub layout: lesson::Layout,
     pub steps: Vec<Step>,

@@ -56,7 +56,7 @@ pub enum Shown {
     Client(ClientId),
     /// The entries at this index.
     Index(Index),
-    Kind(lesson::Kind),
+    Kind(lesson::SymbolKind),
     Layout(lesson::Layout),
     /// An outline around those of these nodes that are in the list `of`.
     Group {

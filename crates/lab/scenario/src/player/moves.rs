@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use recraft_lesson::{Kind, Shown, Spot, Verb, YourMove};
+use recraft_lesson::{Shown, Spot, SymbolKind, Verb, YourMove};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
@@ -35,9 +35,9 @@ pub(super) struct OpenMove {
 pub(super) fn show_targets(task: &Task, showing: &mut Vec<Shown>) {
     for action in &task.allowed {
         let kind = match action {
-            ActionKind::Write | ActionKind::Read => Kind::Clients,
-            ActionKind::Drop => Kind::Messages,
-            ActionKind::TimeOut => Kind::Timers,
+            ActionKind::Write | ActionKind::Read => SymbolKind::Clients,
+            ActionKind::Drop => SymbolKind::Messages,
+            ActionKind::TimeOut => SymbolKind::Timers,
             _ => continue,
         };
         if !showing.contains(&Shown::Kind(kind)) {
@@ -77,12 +77,13 @@ impl<'a> Player<'a> {
             let shown = match press.spot {
                 Spot::Node(node) | Spot::Cut(node) => Some(Shown::Node(node)),
                 Spot::Client(client) => Some(Shown::Client(client)),
-                Spot::Message(_) => Some(Shown::Kind(Kind::Messages)),
-                Spot::Manager => Some(Shown::Kind(Kind::Manager)),
-                Spot::And => Some(Shown::Kind(Kind::Votes)),
+                Spot::Message(_) => Some(Shown::Kind(SymbolKind::Messages)),
+                Spot::Manager => Some(Shown::Kind(SymbolKind::Manager)),
+                Spot::And => Some(Shown::Kind(SymbolKind::Votes)),
                 Spot::Button | Spot::Rule => None,
             };
-            let timers = if press.verb == Verb::EndTimer { Some(Shown::Kind(Kind::Timers)) } else { None };
+            let timers =
+                if press.verb == Verb::EndTimer { Some(Shown::Kind(SymbolKind::Timers)) } else { None };
             for shown in shown.into_iter().chain(timers) {
                 if !showing.contains(&shown) {
                     showing.push(shown);

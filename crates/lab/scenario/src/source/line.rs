@@ -12,7 +12,7 @@ use crate::typed;
 use super::outline::is_blank;
 
 #[derive(Clone, Debug)]
-pub struct Line {
+pub struct SourceLine {
     /// As it is written, without its line break.
     pub text: String,
     /// `None` if the line is blank, has an error, or only marks a block `vary` or one of its cases.
@@ -67,7 +67,7 @@ pub enum SpanKind {
     Observed,
 }
 
-impl Line {
+impl SourceLine {
     /// Reads a line without the lines before it. So it cannot use a name.
     #[must_use]
     pub fn read(text: &str) -> Self {

@@ -1,7 +1,7 @@
 //! A scenario as it is written, for programs that show or change its text.
 //!
 //! A [`Scenario`](crate::model::Scenario) says what happens, and has forgotten how it was written. A [`Source`] keeps each
-//! [`Line`] with its [`Statement`], and with a [`Span`] for each of its values. Both come from the grammar. So a program
+//! [`SourceLine`] with its [`Statement`], and with a [`Span`] for each of its values. Both come from the grammar. So a program
 //! finds a line by what it means, and changes a value by its place. It never looks for words.
 //!
 //! ```
@@ -24,14 +24,14 @@ use crate::error::ScenarioError;
 use crate::grammar::LineReader;
 
 pub use crate::grammar::Statement;
-pub use line::{Line, Span, SpanKind};
+pub use line::{SourceLine, Span, SpanKind};
 pub use origin::Origin;
 pub use outline::{Block, CASES_MAX, Case, Outline, RUNS_MAX, TooManyRuns, check_runs, no_measure};
 
 /// The lines of a text, each with what it says. The place of a line is counted from 0.
 #[derive(Clone, Debug)]
 pub struct Source {
-    pub lines: Vec<Line>,
+    pub lines: Vec<SourceLine>,
     pub blocks: Vec<Block>,
 }
 
@@ -48,12 +48,12 @@ impl Source {
     /// combination of cases, and a line keeps what it says in the first one that has it.
     #[must_use]
     pub fn of(outline: &Outline) -> Self {
-        let mut lines: Vec<Line> = outline.lines.iter().map(|text| Line::unread(text)).collect();
+        let mut lines: Vec<SourceLine> = outline.lines.iter().map(|text| SourceLine::unread(text)).collect();
         for combination in (0..outline.count()).rev() {
             let mut reader = LineReader::new();
             for (place, start) in outline.statement_starts(combination).into_iter().enumerate() {
                 if let Some(from) = start {
-                    lines[place] = Line::read_with(&mut reader, &outline.lines[place], from);
+                    lines[place] = SourceLine::read_with(&mut reader, &outline.lines[place], from);
                 }
             }
         }
@@ -66,7 +66,7 @@ impl Source {
     }
 
     /// The lines that all cases have, with their places. Blank lines are left out.
-    pub fn common_lines(&self) -> impl DoubleEndedIterator<Item = (usize, &Line)> {
+    pub fn common_lines(&self) -> impl DoubleEndedIterator<Item = (usize, &SourceLine)> {
         let lines = self.lines.iter().enumerate();
         lines.filter(|(place, line)| !line.is_blank() && self.block_at(*place).is_none())
     }

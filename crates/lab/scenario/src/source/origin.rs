@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use recraft_sim::codec_of_choice;
 
-use super::{Line, SpanKind};
+use super::{SourceLine, SpanKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
@@ -28,7 +28,7 @@ impl Origin {
     }
 }
 
-impl Line {
+impl SourceLine {
     /// `None` if the line has no comment, or another one.
     #[must_use]
     pub fn origin(&self) -> Option<Origin> {

@@ -1,7 +1,7 @@
 //! Texts of lessons and scenarios must fit the moment at which readers see them. A program cannot read them, but
 //! it can check names, and a few sentences with a fixed form.
 
-use recraft_lesson::{Beat, Says, Shown, Spot, YourMove};
+use recraft_lesson::{Beat, BeatText, Shown, Spot, YourMove};
 use recraft_protocol::message::Body;
 use recraft_protocol::node::Role;
 use recraft_protocol::types::{ClientId, NodeId};
@@ -12,15 +12,15 @@ use super::lessons::{all_lessons, played};
 
 /// Calls `wrong` for each text that readers see, with the state of the run at this moment. Returns its complaints
 /// with the names of the lessons, and the number of texts.
-fn complaints(wrong: impl Fn(&World, &Says, &str) -> Option<String>) -> (Vec<String>, usize) {
+fn complaints(wrong: impl Fn(&World, &BeatText, &str) -> Option<String>) -> (Vec<String>, usize) {
     let (mut found, mut texts) = (Vec::new(), 0);
     for lesson in all_lessons() {
         let mut history = played(&lesson);
         for beat @ Beat { at, says } in &lesson.script.beats {
             history.seek(*at);
             let text = match says {
-                Says::Caption { text, .. } | Says::Question { text, .. } => text,
-                Says::Answer { because, .. } => because.as_deref().unwrap_or_default(),
+                BeatText::Caption { text, .. } | BeatText::Question { text, .. } => text,
+                BeatText::Answer { because, .. } => because.as_deref().unwrap_or_default(),
             };
             texts += 1;
             let earlier = beat.flashback().map(|flashback| flashback.world(&lesson.script.run));
@@ -56,7 +56,7 @@ fn texts_name_only_nodes_and_clients_that_exist() {
         let is_there = |node: u32| world.server(NodeId(node)).is_some();
         // The stage draws a client that the reader must press, even before its first request.
         let is_target = |client: u32| match says {
-            Says::Caption { your_move: Some(YourMove::Guided(presses)), .. } => {
+            BeatText::Caption { your_move: Some(YourMove::Guided(presses)), .. } => {
                 presses.iter().any(|press| press.spot == Spot::Client(ClientId(client)))
             }
             _ => false,
@@ -72,7 +72,7 @@ fn texts_name_only_nodes_and_clients_that_exist() {
 #[test]
 fn captions_mention_what_they_mark() {
     let (wrong, _) = complaints(|_, says, text| {
-        let Says::Caption { shows, .. } = says else { return None };
+        let BeatText::Caption { shows, .. } = says else { return None };
         let has = |words: &[&str]| words.iter().any(|word| text.to_lowercase().contains(word));
         let is_named = |shown: &Shown| match shown {
             Shown::Node(node) => names_node(text, *node) || has(&["leader", "follower", "node", "computers"]),

@@ -1,7 +1,7 @@
 //! The famous failures and the runbooks: they do not depend on luck, and each harm has the cause that its story names.
 
 use recraft_explain::words::sentence;
-use recraft_lesson::{Link, Says};
+use recraft_lesson::{BeatText, Link};
 use recraft_scenario::library::{Entry, Shelf};
 use recraft_scenario::moves::{Challenge, Ending};
 use recraft_scenario::{parse, play};
@@ -33,9 +33,9 @@ fn each_failure_begins_with_its_source_and_ends_with_its_limits() {
     for entry in on_shelf(Shelf::Famous) {
         let name = entry.name();
         let beats = &entry.lesson().script.beats;
-        let Says::Caption { see, .. } = &beats[0].says else { panic!("{name}") };
+        let BeatText::Caption { see, .. } = &beats[0].says else { panic!("{name}") };
         assert!(matches!(see[..], [Link::Source { .. }]), "{name}");
-        let Says::Caption { text, .. } = &beats[beats.len() - 1].says else { panic!("{name}") };
+        let BeatText::Caption { text, .. } = &beats[beats.len() - 1].says else { panic!("{name}") };
         assert!(text.contains("Limits of this model"), "{name}");
         assert!(entry.title().contains(name.rsplit('-').next().unwrap()), "{name} lacks its year");
         assert_eq!(entry.scenario().setup.chance, Chance::Keyed, "{name}");

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use recraft_history::{History, Moment};
-use recraft_lesson::{Beat, Lesson, Link, Part, Says, Shown, Spot, VIEWS, YourMove};
+use recraft_lesson::{Beat, BeatText, Lesson, Link, Part, Shown, Spot, VIEWS, YourMove};
 use recraft_scenario::library::{Entry, course, library, line_runs};
 use recraft_scenario::model::{Instruction, Scenario};
 use recraft_scenario::player::{Player, Telling};
@@ -80,7 +80,7 @@ fn captions_point_only_to_things_that_exist_at_that_time() {
             assert_eq!(history.moment(), *at, "{}", lesson.name);
             let earlier = beat.flashback().map(|flashback| flashback.world(&lesson.script.run));
             let world = earlier.as_ref().unwrap_or(history.world());
-            let Says::Caption { text, shows, your_move, .. } = says else { continue };
+            let BeatText::Caption { text, shows, your_move, .. } = says else { continue };
             // The stage draws a client that the reader must press, even before its first request.
             let is_target = |shown: Shown| match (shown, your_move) {
                 (Shown::Client(client), Some(YourMove::Guided(presses))) => {
@@ -142,7 +142,8 @@ fn the_run_confirms_every_revealed_answer() {
         let lesson = entry.lesson();
         let mut player = Player::new(entry.scenario());
         let mut history = played(lesson);
-        let mut beats = lesson.script.beats.iter().filter(|beat| matches!(beat.says, Says::Answer { .. }));
+        let mut beats =
+            lesson.script.beats.iter().filter(|beat| matches!(beat.says, BeatText::Answer { .. }));
         let mut asked = None;
         while let Some(step) = player.next_step() {
             player.step();
@@ -154,7 +155,7 @@ fn the_run_confirms_every_revealed_answer() {
                 }
                 Instruction::Reveal { .. } => {
                     let beat = beats.next().unwrap();
-                    let Says::Answer { text, .. } = &beat.says else { unreachable!() };
+                    let BeatText::Answer { text, .. } = &beat.says else { unreachable!() };
                     history.seek(beat.at);
                     for choice in &asked.unwrap().choices {
                         let met = holds(history.world(), player.names(), choice.when.as_ref().unwrap());
@@ -186,9 +187,9 @@ fn all_texts_of_a_lesson_are_short() {
     {
         let Lesson { name, script, about, learned, .. } = &*lesson;
         let said = script.beats.iter().flat_map(|beat| match &beat.says {
-            Says::Caption { text, .. } => vec![text],
-            Says::Question { text, choices, .. } => choices.iter().chain([text]).collect(),
-            Says::Answer { text, because, whys } => because.iter().chain([text]).chain(whys).collect(),
+            BeatText::Caption { text, .. } => vec![text],
+            BeatText::Question { text, choices, .. } => choices.iter().chain([text]).collect(),
+            BeatText::Answer { text, because, whys } => because.iter().chain([text]).chain(whys).collect(),
         });
         for text in said.chain(learned).chain([about]) {
             let sentences = text.replace(". ", ".\n").replace("? ", "?\n");
@@ -208,8 +209,8 @@ fn the_length_of_a_choice_does_not_give_the_answer_away() {
     let mut striking = Vec::new();
     for entry in lessons().iter().filter(|entry| entry.part() != Some(Part::Levels)) {
         for pair in entry.lesson().script.beats.windows(2) {
-            let Says::Question { choices, .. } = &pair[0].says else { continue };
-            let Says::Answer { text, .. } = &pair[1].says else { continue };
+            let BeatText::Question { choices, .. } = &pair[0].says else { continue };
+            let BeatText::Answer { text, .. } = &pair[1].says else { continue };
             let right = text.chars().count();
             let wrong = || choices.iter().filter(|it| *it != text).map(|it| it.chars().count());
             let (Some(least), Some(most)) = (wrong().min(), wrong().max()) else { continue };
@@ -235,7 +236,7 @@ fn links_in_captions_lead_to_existing_targets() {
     for lesson in all_lessons() {
         let mut own = 0;
         for beat in &lesson.script.beats {
-            let Says::Caption { see, .. } = &beat.says else { continue };
+            let BeatText::Caption { see, .. } = &beat.says else { continue };
             for link in see {
                 let is_there = match link {
                     Link::Lesson(name) => lessons.iter().any(|lesson| lesson.name() == name),
@@ -284,7 +285,7 @@ fn side_roads_go_on_from_the_moment_of_their_caption() {
 fn a_majority_of_the_new_members_does_not_commit_a_joint_entry() {
     let lesson = lessons().into_iter().find(|lesson| lesson.name().starts_with("12-")).expect("lesson 12");
     let last = lesson.lesson().script.beats.iter().rev().find_map(|beat| match &beat.says {
-        Says::Answer { text, .. } => Some(text.clone()),
+        BeatText::Answer { text, .. } => Some(text.clone()),
         _ => None,
     });
     assert_eq!(last.as_deref(), Some("No: they are not a majority of the old three"));

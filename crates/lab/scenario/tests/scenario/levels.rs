@@ -6,7 +6,7 @@ use std::rc::Rc;
 use recraft_explain::facts::Facts;
 use recraft_explain::words::turn::label;
 use recraft_i18n::NUMBERS;
-use recraft_lesson::{Part, Says, Script};
+use recraft_lesson::{BeatText, Part, Script};
 use recraft_protocol::types::NodeId;
 use recraft_scenario::harm::{self, Finding, HARMS, HARMS_OF_MERGE};
 use recraft_scenario::lesson::script;
@@ -36,7 +36,7 @@ fn turns(game: &Entry) -> Vec<(Turn, Run, u64)> {
     let script = &game.lesson().script;
     let turn = |beat: &recraft_lesson::Beat| {
         let turn = script.run.world_at(beat.at).next_turn(beat.you()?).expect("the beat is a turn");
-        let Says::Question { choices, .. } = &beat.says else { return None };
+        let BeatText::Question { choices, .. } = &beat.says else { return None };
         assert_eq!(
             *choices,
             turn.answers().into_iter().map(|answer| label(&turn, answer, NUMBERS)).collect::<Vec<_>>()

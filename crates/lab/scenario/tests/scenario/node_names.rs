@@ -3,7 +3,7 @@
 use recraft_i18n::node_names::NODE_NAME_MAX;
 use recraft_protocol::types::NodeId;
 use recraft_scenario::model::Scenario;
-use recraft_scenario::source::{Line, SpanKind};
+use recraft_scenario::source::{SourceLine, SpanKind};
 use recraft_scenario::task::Judge;
 use recraft_scenario::{ScenarioError, complete, parse, play, write};
 
@@ -64,7 +64,7 @@ goal n1 leads",
 #[test]
 fn the_span_of_a_name_is_between_its_quotation_marks() {
     for text in [r#"names n1 "é #0" , n2 "b"  # "c""#, "Names n1 “é #0”, N2 “b”"] {
-        let line = Line::read(text);
+        let line = SourceLine::read(text);
         let names: Vec<_> = line.spans_of(&SpanKind::Text).map(|range| &text[range]).collect();
         assert_eq!(names, ["é #0", "b"]);
         assert_eq!(line.written(&SpanKind::Node(NodeId(1))), Some("n1"));

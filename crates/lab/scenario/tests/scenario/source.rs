@@ -3,15 +3,15 @@
 use recraft_protocol::types::NodeId;
 use recraft_scenario::library::{EXPERIMENTS, SCENARIOS};
 use recraft_scenario::model::Order;
-use recraft_scenario::source::{Line, Source, SpanKind};
+use recraft_scenario::source::{Source, SourceLine, SpanKind};
 
-fn written<'a>(line: &'a Line, kind: &'a SpanKind) -> Vec<&'a str> {
+fn written<'a>(line: &'a SourceLine, kind: &'a SpanKind) -> Vec<&'a str> {
     line.spans_of(kind).map(|range| &line.text[range]).collect()
 }
 
 #[test]
 fn a_span_has_neither_blanks_nor_the_comment() {
-    let line = Line::read("  after 1s  to 2s crash n1 , n2   # 3s n4\r");
+    let line = SourceLine::read("  after 1s  to 2s crash n1 , n2   # 3s n4\r");
     assert_eq!(written(&line, &SpanKind::Statement), ["after 1s  to 2s crash n1 , n2"]);
     assert_eq!(written(&line, &SpanKind::Time), ["1s", "2s"]);
     assert_eq!(written(&line, &SpanKind::Nodes), ["n1 , n2"]);
@@ -20,13 +20,13 @@ fn a_span_has_neither_blanks_nor_the_comment() {
 #[test]
 fn a_rule_that_does_not_fit_leaves_no_span() {
     // Several rules read the node before one of them fits.
-    assert_eq!(written(&Line::read("n1 times out"), &SpanKind::Node(NodeId(1))), ["n1"]);
-    assert_eq!(written(&Line::read("k1 puts n1 = 2 at n1"), &SpanKind::Node(NodeId(1))).len(), 1);
+    assert_eq!(written(&SourceLine::read("n1 times out"), &SpanKind::Node(NodeId(1))), ["n1"]);
+    assert_eq!(written(&SourceLine::read("k1 puts n1 = 2 at n1"), &SpanKind::Node(NodeId(1))).len(), 1);
 }
 
 #[test]
 fn spans_refer_to_the_line_as_it_was_typed() {
-    let line = Line::read("Cut\u{a0}n1 ↔ N2");
+    let line = SourceLine::read("Cut\u{a0}n1 ↔ N2");
     assert_eq!(written(&line, &SpanKind::Object), ["n1 ↔ N2"]);
     assert_eq!(written(&line, &SpanKind::Node(NodeId(2))), ["N2"]);
 }

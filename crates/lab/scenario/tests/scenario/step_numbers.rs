@@ -9,7 +9,7 @@
 //! Its run must stay the same. `corrected_moments.txt` lists each such step. Two captions can become a question and its answer, at
 //! the same moments.
 
-use recraft_lesson::{Part, Says, Script};
+use recraft_lesson::{BeatText, Part, Script};
 use recraft_protocol::edition::Edition;
 use recraft_scenario::library::{Entry, SCENARIOS};
 use recraft_sim::codec;
@@ -83,12 +83,12 @@ fn steps(script: &Script) -> Vec<String> {
     let mut offered: &[String] = &[];
     for beat in &script.beats {
         let kind = match &beat.says {
-            Says::Caption { .. } => "say".to_owned(),
-            Says::Question { choices, .. } => {
+            BeatText::Caption { .. } => "say".to_owned(),
+            BeatText::Question { choices, .. } => {
                 offered = choices;
                 format!("ask{}", choices.len())
             }
-            Says::Answer { text, .. } => match offered.iter().position(|choice| choice == text) {
+            BeatText::Answer { text, .. } => match offered.iter().position(|choice| choice == text) {
                 Some(right) => format!("answer{}", right + 1),
                 None => "answer".to_owned(),
             },

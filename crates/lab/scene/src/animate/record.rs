@@ -3,7 +3,7 @@
 use std::f32::consts::{FRAC_PI_2, TAU};
 
 use crate::geometry::{Point, pt};
-use crate::paint::{Brush, Dash, Face, Stroke, paint};
+use crate::paint::{Brush, Dash, Font, Stroke, paint};
 use crate::palette::Ink;
 use crate::scene::{Align, Scene};
 
@@ -178,7 +178,7 @@ impl Brush for Recorder {
         self.is_drawn = true;
     }
 
-    fn text(&mut self, text: &str, at: Point, face: Face) {
+    fn text(&mut self, text: &str, at: Point, face: Font) {
         let at = at.minus(self.anchor);
         self.shapes.push(Shape {
             form: Form::Text { text: text.to_owned(), align: face.align, bold: face.bold },

@@ -1,7 +1,7 @@
 //! Makes the cells of a row, and writes their faces and terms.
 
 use recraft_i18n::{t, tn};
-use recraft_lesson::{Kind, Shown};
+use recraft_lesson::{Shown, SymbolKind};
 use recraft_protocol::types::{Index, Term};
 
 use super::columns::Column;
@@ -113,7 +113,7 @@ impl PlacedBoard<'_> {
         let right = if right > left { right } else { left + column.w / 4.0 };
         // Without its hatching, it would look like the committed entry.
         let contradicts_band = entry.differs && self.is_in_band(row, last);
-        let differs = contradicts_band || (entry.differs && self.board.cue.shows(Kind::Differences));
+        let differs = contradicts_band || (entry.differs && self.board.cue.shows(SymbolKind::Differences));
         let mut cell = BoardCell {
             indexes: (first, last),
             contradicts_band,
@@ -165,7 +165,8 @@ impl PlacedBoard<'_> {
     /// Whether the picture has a band behind this index of a row.
     fn is_in_band(&self, row: &Row<'_>, index: Index) -> bool {
         let own = self.board.groups.iter().filter(|group| group.rows.iter().any(|it| it.node == row.node));
-        self.board.cue.shows(Kind::Band) && own.flat_map(|group| &group.bands).any(|band| index <= band.last)
+        self.board.cue.shows(SymbolKind::Band)
+            && own.flat_map(|group| &group.bands).any(|band| index <= band.last)
     }
 
     /// In a column with a lost entry, that entry is on the left in all rows, and the one that replaces it on the right.
@@ -304,7 +305,7 @@ impl PlacedBoard<'_> {
     /// Whether the caption is about other rows. If it names no node, but marks of the logs, it is about all rows.
     pub(super) fn row_steps_back(&self, row: &Row<'_>, scene: &Scene) -> bool {
         let is_about_logs = |shown: &Shown| {
-            use Kind::{Band, Differences, Entries, Progress, Terms, Votes};
+            use SymbolKind::{Band, Differences, Entries, Progress, Terms, Votes};
             matches!(shown.kind(), Some(Entries | Band | Differences | Progress | Terms | Votes))
         };
         let means_all = !scene.light.chooses_nodes() && self.board.cue.named.iter().any(is_about_logs);

@@ -1,7 +1,7 @@
 //! Frames the entries that the nodes compare in an election or for an `AppendEntries`, and says what each node decides.
 
 use recraft_i18n::t;
-use recraft_lesson::{Cue, Kind, Shown};
+use recraft_lesson::{Cue, Shown, SymbolKind};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_sim::server::Server;
@@ -24,7 +24,7 @@ pub struct Compared {
 
 /// What the cue asks to compare: the entry that it names with that of the leader, or else the last entries in an election.
 pub(super) fn compared(world: &World, cue: &Cue) -> Vec<Compared> {
-    if !cue.names(Shown::Kind(Kind::Comparison)) {
+    if !cue.names(Shown::Kind(SymbolKind::Comparison)) {
         return Vec::new();
     }
     let nodes: Vec<&Node> = world.servers().filter_map(Server::node).collect();

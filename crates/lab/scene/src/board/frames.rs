@@ -1,7 +1,7 @@
 //! Draws what is around the rows: hulls, the bands of committed entries, lit columns, and cuts.
 
 use recraft_i18n::t;
-use recraft_lesson::{Kind, Shown};
+use recraft_lesson::{Shown, SymbolKind};
 use recraft_protocol::types::NodeId;
 
 use super::columns::{Column, named_indexes};
@@ -64,8 +64,8 @@ impl PlacedBoard<'_> {
     }
 
     pub(super) fn frames(&self, scene: &mut Scene) {
-        if self.board.cue.shows(Kind::Band) {
-            let steps_back = scene.light.dims() && !self.board.cue.names(Shown::Kind(Kind::Band));
+        if self.board.cue.shows(SymbolKind::Band) {
+            let steps_back = scene.light.dims() && !self.board.cue.names(Shown::Kind(SymbolKind::Band));
             for (nth, group) in self.board.groups.iter().enumerate() {
                 // Earlier bands are drawn later, so that nothing covers the bar at the end of an epoch.
                 let bands = group.bands.iter().rev().map(|band| Band { steps_back, ..self.band(band, nth) });
@@ -78,8 +78,8 @@ impl PlacedBoard<'_> {
                 let frame = Rect::new(column.x, top, column.w, bottom - top);
                 let (cluster, hue) = (group.name.cluster, group.name.hue);
                 let index = column.first;
-                let is_in_band =
-                    self.board.cue.shows(Kind::Band) && group.bands.iter().any(|band| index <= band.last);
+                let is_in_band = self.board.cue.shows(SymbolKind::Band)
+                    && group.bands.iter().any(|band| index <= band.last);
                 scene.marks.push(Mark::Board(BoardMark::Lit { cluster, index, frame, hue, is_in_band }));
             }
         }

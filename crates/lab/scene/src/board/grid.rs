@@ -2,7 +2,7 @@
 
 use recraft_i18n::wide;
 use recraft_i18n::{NodeNames, t};
-use recraft_lesson::Kind;
+use recraft_lesson::SymbolKind;
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
 
@@ -112,7 +112,7 @@ impl Seating {
         let names =
             || board.rows().map(|row| BOLD * NAMES * width(&format!("{} ", short.of(row.node)), 1.0)).sum();
         let titles = board.groups.iter().map(|group| BOLD * width(&group.name.text, 1.0));
-        let named_below = [Kind::Band, Kind::Differences, Kind::Progress];
+        let named_below = [SymbolKind::Band, SymbolKind::Differences, SymbolKind::Progress];
         Self {
             groups: board
                 .groups
@@ -123,13 +123,13 @@ impl Seating {
             hides_clusters: !board.hidden.is_empty(),
             voters: if shows_chances { voters.max(counted) } else { None },
             names_of_voters: names_voters.then(names),
-            longest_term: if_used(Kind::Terms, longest(|row| row.term.len())),
-            longest_vote: if_used(Kind::Votes, longest(|row| wide::columns(&row.vote)).max(3)),
+            longest_term: if_used(SymbolKind::Terms, longest(|row| row.term.len())),
+            longest_vote: if_used(SymbolKind::Votes, longest(|row| wide::columns(&row.vote)).max(3)),
             footnotes: board.footnotes,
             widest_title: titles.fold(0.0, f32::max),
             has_keys: board.veils.is_empty() && named_below.into_iter().any(|kind| board.cue.uses(kind)),
             has_crowns: view.board.is_some_and(|board| board.crowning.is_some()),
-            shows_clients: board.cue.uses(Kind::Clients) || clients.iter().any(Client::is_wronged),
+            shows_clients: board.cue.uses(SymbolKind::Clients) || clients.iter().any(Client::is_wronged),
             has_you: view.you.is_some(),
             chooses_marks: board.cue.is_sparing,
         }

@@ -1,7 +1,7 @@
 //! Writes the lines around the rows. Above are the title, the headings and the indexes. Below are the names of bands and symbols.
 
 use recraft_i18n::{NodeNames, t};
-use recraft_lesson::Kind;
+use recraft_lesson::SymbolKind;
 
 use super::columns::room_to_write;
 use super::grid::LINE;
@@ -151,7 +151,7 @@ impl PlacedBoard<'_> {
                 scene.marks.push(Mark::Board(BoardMark::Key(symbol, words)));
             }
         }
-        if !self.board.cue.shows(Kind::Band) {
+        if !self.board.cue.shows(SymbolKind::Band) {
             return;
         }
         let edge = if has_own_line { edge } else { right };

@@ -32,7 +32,7 @@ use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, Term};
 use recraft_sim::stage::staged_client;
 
 use crate::face::{CellFace, says_nothing};
-use crate::facts::Facts;
+use crate::facts::SceneFacts;
 use crate::motion::Motion;
 use crate::palette::Ink;
 use crate::scene::Scene;
@@ -79,7 +79,7 @@ pub struct Board<'a> {
     /// Which marks are there, and which entries are lit.
     pub cue: Cue,
     /// The run. The log of another cluster has none.
-    pub facts: Option<&'a Facts<'a>>,
+    pub facts: Option<&'a SceneFacts<'a>>,
     /// What the program of a log adds to each index.
     pub index_shift: i64,
     /// The rows of which the reader knows only a part, or nothing.

@@ -17,7 +17,7 @@ use recraft_sim::world::World;
 use super::frames::ALARM_RING;
 use super::of_run::name;
 use super::{Board, Content, Entry, Group, NO_VOTE, PlacedBoard, ROWS_MAX, Row, Veil};
-use crate::facts::Facts;
+use crate::facts::SceneFacts;
 use crate::geometry::Rect;
 use crate::palette::{Ink, Tone};
 use crate::scene::{BoardMark, Mark, Scene};
@@ -51,7 +51,7 @@ impl<'a> Knowledge<'a> {
         }
     }
 
-    pub(crate) fn board<'b>(&'b self, facts: &'b Facts<'b>, cue: &Cue) -> Board<'b> {
+    pub(crate) fn board<'b>(&'b self, facts: &'b SceneFacts<'b>, cue: &Cue) -> Board<'b> {
         let me = self.me();
         let mut board = Board { cue: cue.clone(), facts: Some(facts), ..Board::default() };
         let first_key = |node| match &me.configuration().stage {
@@ -79,7 +79,7 @@ impl<'a> Knowledge<'a> {
     }
 
     /// A promise to merge names the other clusters and their members. The node knows nothing else about them.
-    fn add_other_clusters<'b>(&'b self, facts: &'b Facts<'b>, board: &mut Board<'b>) {
+    fn add_other_clusters<'b>(&'b self, facts: &'b SceneFacts<'b>, board: &mut Board<'b>) {
         let Stage::MergePrepared(plan) = &self.me().configuration().stage else { return };
         for other in plan.participants.iter().filter(|other| other.cluster != self.cluster) {
             let is_seated = board.rows().any(|row| other.members.contains(row.node));
@@ -100,7 +100,7 @@ impl<'a> Knowledge<'a> {
         });
     }
 
-    fn row<'b>(&'b self, facts: &'b Facts<'b>, node: NodeId) -> (Row<'b>, Option<Veil>) {
+    fn row<'b>(&'b self, facts: &'b SceneFacts<'b>, node: NodeId) -> (Row<'b>, Option<Veil>) {
         let me = self.me();
         let entry = move |term, content| Entry {
             term: Some(term),

@@ -6,7 +6,7 @@ use recraft_checks::lineage::ClusterRecord;
 use recraft_explain::node_log::NodeLog;
 use recraft_explain::safety::SafeEntries;
 use recraft_i18n::t;
-use recraft_lesson::{Cue, Kind, Shown};
+use recraft_lesson::{Cue, Shown, SymbolKind};
 use recraft_protocol::message::{Body, Message};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, Index, NodeId};
@@ -18,7 +18,7 @@ use super::{
     Board, ClusterName, CommittedRange, ConsistencyCheck, Content, Entry, Group, NO_VOTE, Progress, Row,
     Votes,
 };
-use crate::facts::{Facts, NodeFacts, Standing};
+use crate::facts::{NodeFacts, SceneFacts, Standing};
 use crate::palette::{Ink, Tone};
 use crate::short_names::ShortNames;
 use crate::subject::of_run::{rules, split_plan};
@@ -40,7 +40,7 @@ pub fn leader_among(world: &World, targets: &[Target]) -> Option<NodeId> {
 }
 
 impl<'a> Board<'a> {
-    pub(crate) fn of_run(world: &World, facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Self {
+    pub(crate) fn of_run(world: &World, facts: &'a SceneFacts<'a>, view: &View, cue: &Cue) -> Self {
         let mut board = Self {
             sides: facts.partition.map_or_default(<[_]>::to_vec),
             cut_links: facts.cut_links.clone(),
@@ -99,7 +99,7 @@ struct Rank<'a> {
     node: NodeId,
 }
 
-fn rank<'a>(facts: &'a Facts<'a>, node: NodeId, cluster: ClusterId) -> Rank<'a> {
+fn rank<'a>(facts: &'a SceneFacts<'a>, node: NodeId, cluster: ClusterId) -> Rank<'a> {
     let own = facts.lineage.get(cluster);
     let heir = facts
         .heir(cluster, node)
@@ -111,7 +111,7 @@ fn rank<'a>(facts: &'a Facts<'a>, node: NodeId, cluster: ClusterId) -> Rank<'a> 
     Rank { first_key, epoch: Reverse(own.map_or(0, |own| own.epoch)), cluster, node }
 }
 
-pub(super) fn name(facts: &Facts, cluster: ClusterId, with_epoch: bool) -> ClusterName {
+pub(super) fn name(facts: &SceneFacts, cluster: ClusterId, with_epoch: bool) -> ClusterName {
     let text = match facts.lineage.get(cluster) {
         _ if !facts.is_titled() => String::new(),
         Some(record) if with_epoch => format!("{cluster} · {}", t!("epoch {epoch}", epoch = record.epoch)),
@@ -121,7 +121,10 @@ pub(super) fn name(facts: &Facts, cluster: ClusterId, with_epoch: bool) -> Clust
 }
 
 /// A cluster and those that split before it, the latest first. They have one log.
-fn ancestors<'a>(facts: &Facts<'a>, cluster: ClusterId) -> impl Iterator<Item = &'a ClusterRecord> + use<'a> {
+fn ancestors<'a>(
+    facts: &SceneFacts<'a>,
+    cluster: ClusterId,
+) -> impl Iterator<Item = &'a ClusterRecord> + use<'a> {
     let lineage = facts.lineage;
     std::iter::successors(lineage.get(cluster), |record| match record.parents[..] {
         [parent] => lineage.get(parent),
@@ -129,7 +132,7 @@ fn ancestors<'a>(facts: &Facts<'a>, cluster: ClusterId) -> impl Iterator<Item = 
     })
 }
 
-fn bands(facts: &Facts, cluster: ClusterId) -> Vec<CommittedRange> {
+fn bands(facts: &SceneFacts, cluster: ClusterId) -> Vec<CommittedRange> {
     let mut bands: Vec<CommittedRange> = Vec::new();
     for record in ancestors(facts, cluster).collect::<Vec<_>>().into_iter().rev() {
         let cluster = record.cluster;
@@ -150,7 +153,7 @@ fn bands(facts: &Facts, cluster: ClusterId) -> Vec<CommittedRange> {
     bands
 }
 
-fn safe_band(facts: &Facts, cluster: ClusterId, safe: &SafeEntries) -> Option<CommittedRange> {
+fn safe_band(facts: &SceneFacts, cluster: ClusterId, safe: &SafeEntries) -> Option<CommittedRange> {
     if safe.last() == 0 {
         return None;
     }
@@ -166,7 +169,7 @@ fn safe_band(facts: &Facts, cluster: ClusterId, safe: &SafeEntries) -> Option<Co
 }
 
 fn row<'a>(
-    facts: &'a Facts<'a>,
+    facts: &'a SceneFacts<'a>,
     view: &View,
     node: &'a NodeFacts<'a>,
     cluster: ClusterId,
@@ -232,7 +235,7 @@ fn row<'a>(
 }
 
 /// The clusters whose merge began this log, each with whether the node has its data.
-fn merged(facts: &Facts, node: &NodeFacts, cluster: ClusterId) -> Vec<(ClusterName, bool)> {
+fn merged(facts: &SceneFacts, node: &NodeFacts, cluster: ClusterId) -> Vec<(ClusterName, bool)> {
     let parents = ancestors(facts, cluster).last().map_or(&[][..], |first| &first.parents);
     let has = |parent: ClusterId| {
         let is_own = node.disk.passed.get(&parent).is_some_and(|passed| !passed.released);
@@ -242,7 +245,7 @@ fn merged(facts: &Facts, node: &NodeFacts, cluster: ClusterId) -> Vec<(ClusterNa
     parents.iter().map(|&parent| (name(facts, parent, false), has(parent))).collect()
 }
 
-fn selected_flight<'a>(facts: &Facts<'a>, view: &View) -> Option<&'a Flight> {
+fn selected_flight<'a>(facts: &SceneFacts<'a>, view: &View) -> Option<&'a Flight> {
     facts.flights.iter().copied().find(|flight| view.selection == Some(Target::Flight(flight.id)))
 }
 
@@ -255,7 +258,7 @@ fn check_of(flight: &Flight) -> Option<ConsistencyCheck> {
 }
 
 /// The nodes that are selected, or between which the selected message travels.
-fn selected_nodes(facts: &Facts, view: &View) -> Vec<NodeId> {
+fn selected_nodes(facts: &SceneFacts, view: &View) -> Vec<NodeId> {
     let node = |end| if let Endpoint::Node(node) = end { Some(node) } else { None };
     match (view.selection, selected_flight(facts, view)) {
         (Some(Target::Node(node)), _) => vec![node],
@@ -265,13 +268,13 @@ fn selected_nodes(facts: &Facts, view: &View) -> Vec<NodeId> {
 }
 
 /// The leader whose `nextIndex` and `matchIndex` the board shows.
-fn leader_of_progress<'a>(facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Option<&'a NodeFacts<'a>> {
-    if view.asks || !cue.shows(Kind::Progress) {
+fn leader_of_progress<'a>(facts: &'a SceneFacts<'a>, view: &View, cue: &Cue) -> Option<&'a NodeFacts<'a>> {
+    if view.asks || !cue.shows(SymbolKind::Progress) {
         return None;
     }
     let nodes = selected_nodes(facts, view).into_iter().chain(view.board.and_then(|board| board.captioned));
     let only = match &facts.clusters[..] {
-        [cluster] if cue.names(Shown::Kind(Kind::Progress)) => cluster.leader,
+        [cluster] if cue.names(Shown::Kind(SymbolKind::Progress)) => cluster.leader,
         _ => None,
     };
     nodes.chain(only).filter_map(|node| facts.node(node)).find(|node| node.standing == Standing::Leader)
@@ -283,7 +286,7 @@ fn progress(leader: &NodeFacts, follower: &NodeFacts) -> Option<Progress> {
     Some(Progress { next: known.next, matched: known.matched })
 }
 
-fn selected_cluster(facts: &Facts, view: &View) -> Option<ClusterId> {
+fn selected_cluster(facts: &SceneFacts, view: &View) -> Option<ClusterId> {
     match view.selection? {
         Target::Cluster(cluster) | Target::Entry(cluster, _) => Some(cluster),
         _ => selected_nodes(facts, view).into_iter().find_map(|node| facts.node(node)?.cluster),

@@ -1,7 +1,7 @@
 //! Draws the rows: term, vote and cells, what a leader believes, and who can win.
 
 use recraft_i18n::t;
-use recraft_lesson::Kind;
+use recraft_lesson::SymbolKind;
 use recraft_protocol::types::Index;
 
 use super::columns::{Column, room_to_write};
@@ -62,7 +62,7 @@ impl PlacedBoard<'_> {
     /// The middles of the columns for terms and votes, if they are there now.
     pub(super) fn term_and_vote(&self) -> [Option<f32>; 2] {
         let if_shown = |kind, middle| if self.board.cue.shows(kind) { middle } else { None };
-        [if_shown(Kind::Terms, self.grid.term), if_shown(Kind::Votes, self.grid.vote)]
+        [if_shown(SymbolKind::Terms, self.grid.term), if_shown(SymbolKind::Votes, self.grid.vote)]
     }
 
     fn row(&self, row: &Row<'_>, y: f32, scene: &Scene) -> RowMark {

@@ -10,7 +10,7 @@ use recraft_sim::world::World;
 
 use super::columns::first_difference;
 use super::{Board, Knowledge, NO_VOTE, Row};
-use crate::facts::Facts;
+use crate::facts::SceneFacts;
 use crate::view::{BoardView, View};
 
 /// One line for each band and each row. The outline has the terms of the entries, so they are not here.
@@ -19,7 +19,7 @@ pub fn in_words(world: &World, view: &View) -> Vec<String> {
     if let Some(known) = Knowledge::of(world, view) {
         return knowledge(known.me(), known.turn.as_ref(), world.names());
     }
-    let facts = Facts::of(world);
+    let facts = SceneFacts::of(world);
     // The page has its own sentence for the safe entries. Here, a band always means “committed”.
     let view = View { board: view.board.map(|board| BoardView { safe: false, ..board }), ..*view };
     let board = Board::of_run(world, &facts, &view, &Cue::default());

@@ -7,7 +7,7 @@ use recraft_explain::waiting::Tally;
 use recraft_explain::words::lists::entries;
 use recraft_i18n::punctuation::{signs, with_brackets, with_colon};
 use recraft_i18n::{NodeNames, t, tn};
-use recraft_lesson::{Kind, Shown};
+use recraft_lesson::{Shown, SymbolKind};
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
 
@@ -58,7 +58,7 @@ pub(super) fn ballots(
     scene: &mut Scene,
     placer: &mut Placer,
 ) {
-    if !subject.elections.is_empty() && subject.cue.shows(Kind::Votes) {
+    if !subject.elections.is_empty() && subject.cue.shows(SymbolKind::Votes) {
         count(subject, view, motion, scene, placer);
     }
 }
@@ -71,7 +71,7 @@ pub(super) fn count(subject: &Subject, view: &View, motion: &Motion, scene: &mut
     let in_strip = (1..=count.elections.len()).rev().find_map(first).unwrap_or_default();
     let others = &count.elections[in_strip.len()..];
     scene.marks.extend(in_strip.into_iter().map(Mark::Ballots));
-    let rank = if subject.cue.names(Shown::Kind(Kind::Votes)) { Rank::Named } else { Rank::Status };
+    let rank = if subject.cue.names(Shown::Kind(SymbolKind::Votes)) { Rank::Named } else { Rank::Status };
     // For a leader, a label would only repeat the headline.
     for election in others.iter().filter(|election| !election.is_of_leader()) {
         let mut labels = count.labels(election, scene);
@@ -84,7 +84,7 @@ pub(super) fn count(subject: &Subject, view: &View, motion: &Motion, scene: &mut
 
 /// The arrows from voters to their candidates, while the run stands still for a caption.
 pub(super) fn arrows(subject: &Subject, view: &View, motion: &Motion) -> Vec<VoteArrow> {
-    if !view.tidy || !subject.cue.shows(Kind::Votes) {
+    if !view.tidy || !subject.cue.shows(SymbolKind::Votes) {
         return Vec::new();
     }
     let mut arrows = Vec::new();

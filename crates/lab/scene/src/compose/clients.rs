@@ -2,7 +2,7 @@
 
 use recraft_explain::data::LONG_US;
 use recraft_i18n::{t, tn};
-use recraft_lesson::{Kind, Shown};
+use recraft_lesson::{Shown, SymbolKind};
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::client::is_of_load;
 use recraft_sim::order::Order;
@@ -107,11 +107,11 @@ fn node_beside(subject: &Subject, id: ClientId) -> Option<NodeId> {
 fn rank(subject: &Subject, client: ClientId, voice: Voice) -> Option<Rank> {
     if voice == Voice::Wrong {
         Some(Rank::Harm)
-    } else if subject.cue.shows(Kind::Clients) && node_beside(subject, client).is_some() {
+    } else if subject.cue.shows(SymbolKind::Clients) && node_beside(subject, client).is_some() {
         Some(Rank::PlacedClient)
     } else if subject.cue.names(Shown::Client(client)) {
         Some(Rank::Named)
-    } else if subject.cue.shows(Kind::Clients) {
+    } else if subject.cue.shows(SymbolKind::Clients) {
         Some(Rank::Client)
     } else {
         None
@@ -151,7 +151,7 @@ pub(super) fn answers(subject: &Subject, motion: &Motion, scene: &mut Scene) {
     };
     // The line of a client that steps back would be taken for that of the named one.
     let is_lit =
-        |client: &Client| subject.cue.shows(Kind::Clients) && !scene.light.client_steps_back(client.id);
+        |client: &Client| subject.cue.shows(SymbolKind::Clients) && !scene.light.client_steps_back(client.id);
     let is_shown = |client: &&Client| is_lit(client) || client.is_wronged();
     let mut clients: Vec<&Client> = subject.clients.iter().filter(is_shown).collect();
     // In this order, a new request does not change which line is on top.
@@ -163,7 +163,7 @@ pub(super) fn answers(subject: &Subject, motion: &Motion, scene: &mut Scene) {
             scene.marks.extend(line(at, node));
         }
     }
-    if subject.cue.shows(Kind::Clients)
+    if subject.cue.shows(SymbolKind::Clients)
         && let Some((client, node)) = subject.all_clients.iter().find_map(|it| Some((it.id, it.load_beside?)))
         && let Some(at) = motion.client_at(client, Some(node))
     {

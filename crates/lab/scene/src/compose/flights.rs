@@ -2,7 +2,7 @@
 
 use recraft_explain::glyph::Glyph;
 use recraft_i18n::punctuation::with_colon;
-use recraft_lesson::Kind;
+use recraft_lesson::SymbolKind;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_sim::flight::Endpoint;
 
@@ -18,7 +18,7 @@ use crate::board::grid::WayEnd;
 use crate::geometry::{Bow, Point, Rect, limited};
 use crate::motion::Motion;
 use crate::palette::Tone;
-use crate::scene::{Fare, FlightMark, Mark, Scene};
+use crate::scene::{FlightMark, FlightState, Mark, Scene};
 use crate::subject::{Contents, Message, Subject, Transit};
 use crate::view::{Grip, Labels, Target, View};
 
@@ -57,7 +57,7 @@ fn waits_for_its_name(subject: &Subject, view: &View, message: &Message) -> bool
         return false;
     }
     let has_client = [message.from, message.to].iter().any(|end| matches!(end, Endpoint::Client(_)));
-    !subject.cue.shows(Kind::Messages) || (has_client && !subject.cue.shows(Kind::Clients))
+    !subject.cue.shows(SymbolKind::Messages) || (has_client && !subject.cue.shows(SymbolKind::Clients))
 }
 
 /// Draws these messages, and no others.
@@ -87,7 +87,7 @@ pub(super) fn only(
     let mut crowd = Crowd::new(size);
     for message in shown {
         let Some(path) = traffic.path(message, lanes.next(message), &mut departures, scene) else { continue };
-        let is_gone = traffic.fare(message) == Fare::Broken(0.0);
+        let is_gone = traffic.fare(message) == FlightState::Broken(0.0);
         let is_visible = scene.frame().overlaps(&Rect::around(&[path.from, path.control, path.to]));
         if !is_visible || (is_gone && !traffic.is_looked_at(message)) {
             continue;
@@ -263,11 +263,11 @@ impl Traffic<'_> {
         }
     }
 
-    fn fare(&self, message: &Message) -> Fare {
+    fn fare(&self, message: &Message) -> FlightState {
         match message.transit {
-            Transit::Flying | Transit::Arriving => Fare::Flying,
+            Transit::Flying | Transit::Arriving => FlightState::Flying,
             Transit::Lost { opacity } => {
-                Fare::Broken(opacity.unwrap_or_else(|| self.motion.left_of(message.id)))
+                FlightState::Broken(opacity.unwrap_or_else(|| self.motion.left_of(message.id)))
             }
         }
     }
@@ -293,17 +293,18 @@ impl Traffic<'_> {
             || message.is_held
             || message.change.is_some()
             || is_the_point(message);
-        is_routine(message.glyph) && self.fare(message) == Fare::Flying && !stands_out
+        is_routine(message.glyph) && self.fare(message) == FlightState::Flying && !stands_out
     }
 
     fn mark(&self, message: &Message, path: Bow, is_first_news: bool) -> FlightMark {
         let Self { subject, view, .. } = *self;
         let fare = self.fare(message);
         // The cross of a lost message stays clear of both ends.
-        let true_share = if fare == Fare::Flying { message.share } else { message.share.clamp(0.08, 0.94) };
+        let true_share =
+            if fare == FlightState::Flying { message.share } else { message.share.clamp(0.08, 0.94) };
         // A lesson holds messages to play step by step. Its captions say so, and no sign need cover a node for it.
         let is_held_by_lesson = message.is_held && subject.cue.is_sparing && !self.is_looked_at(message);
-        let share = if view.reduced_motion && fare == Fare::Flying {
+        let share = if view.reduced_motion && fare == FlightState::Flying {
             0.5
         } else if message.is_held && (view.tidy || subject.cue.is_sparing) {
             true_share.clamp(HELD_FROM_END, 1.0 - HELD_FROM_END)
@@ -355,7 +356,7 @@ impl Traffic<'_> {
         if let Some(alarm) = message.alarm {
             return Some(alarm.to_owned());
         }
-        let may_remark = self.fare(message) == Fare::Flying && self.view.labels != Labels::Few;
+        let may_remark = self.fare(message) == FlightState::Flying && self.view.labels != Labels::Few;
         if self.shows_text(message, share) {
             let text = (message.text)();
             return Some(match &message.remark {
@@ -388,7 +389,7 @@ impl Traffic<'_> {
         let is_studied = self.view.shows_protocol && !self.view.runs;
         let is_in_sight =
             is_at_caption || is_studied || message.way_us.is_none() || (0.1..0.92).contains(&share);
-        let has_room = self.fare(message) == Fare::Flying && is_in_sight;
+        let has_room = self.fare(message) == FlightState::Flying && is_in_sight;
         // If clients speak, they and their data say what routine messages are about.
         let is_explained =
             self.subject.shows_data && is_routine(message.glyph) && !(is_studied && message.is_named);

@@ -1,6 +1,6 @@
 //! Draws a soft edge around what a caption names, and lets it pulse while the reader points at the name.
 
-use recraft_lesson::{Kind, Shown};
+use recraft_lesson::{Shown, SymbolKind};
 
 use crate::geometry::{Point, Rect};
 use crate::palette::{Ink, Tone};
@@ -63,17 +63,17 @@ fn shapes(shown: Shown, scene: &Scene) -> Vec<(HaloShape, Ink)> {
                 shapes.push((HaloShape::Frame(island.frame), own(island.hue)));
             }
             (Mark::Client(client), _)
-                if [Shown::Client(client.id), Shown::Kind(Kind::Clients)].contains(&shown) =>
+                if [Shown::Client(client.id), Shown::Kind(SymbolKind::Clients)].contains(&shown) =>
             {
                 shapes.push((circle(client.at, 1.2 * client.size), Ink::Muted));
             }
-            (Mark::Flight(flight), Shown::Kind(Kind::Messages)) => {
+            (Mark::Flight(flight), Shown::Kind(SymbolKind::Messages)) => {
                 shapes.push((circle(flight.at, 1.2 * flight.size), flight.ink));
             }
-            (Mark::Keys(keys), Shown::Kind(Kind::Keys)) => {
+            (Mark::Keys(keys), Shown::Kind(SymbolKind::Keys)) => {
                 shapes.push((HaloShape::Frame(keys.frame), own(keys.hue)));
             }
-            (Mark::Manager(manager), Shown::Kind(Kind::Manager)) => {
+            (Mark::Manager(manager), Shown::Kind(SymbolKind::Manager)) => {
                 shapes.push((HaloShape::Frame(manager.frame), Ink::Muted));
             }
             (Mark::Board(mark), _) => {
@@ -82,7 +82,10 @@ fn shapes(shown: Shown, scene: &Scene) -> Vec<(HaloShape, Ink)> {
                 );
             }
             (Mark::Strip(strip), _) => {
-                let means_all = matches!(shown, Shown::Kind(Kind::Entries | Kind::Band | Kind::Differences));
+                let means_all = matches!(
+                    shown,
+                    Shown::Kind(SymbolKind::Entries | SymbolKind::Band | SymbolKind::Differences)
+                );
                 let meant = strip.cells.iter().filter(|cell| means_all || cell.is_meant_by(shown));
                 let frames = meant.map(|cell| Rect::new(cell.x, strip.y, cell.w, strip.h));
                 let frame = frames.reduce(|one, other| one.joined(&other));
@@ -98,8 +101,8 @@ fn shapes(shown: Shown, scene: &Scene) -> Vec<(HaloShape, Ink)> {
 fn means_node(shown: Shown, node: &crate::scene::NodeMark) -> bool {
     match shown {
         Shown::Node(id) => id == node.id,
-        Shown::Kind(Kind::Timers) => node.ring.is_some(),
-        Shown::Kind(Kind::Terms) => !node.below.is_empty(),
+        Shown::Kind(SymbolKind::Timers) => node.ring.is_some(),
+        Shown::Kind(SymbolKind::Terms) => !node.below.is_empty(),
         _ => false,
     }
 }

@@ -1,7 +1,7 @@
 //! Draws lines between nodes: from followers to their leader, links that are cut or still work, and the arrows of votes. A line has a
 //! gap where a title or a status stands in its way.
 
-use recraft_lesson::Kind;
+use recraft_lesson::SymbolKind;
 use recraft_protocol::types::{ClusterId, NodeId};
 
 use super::links::Links;
@@ -21,7 +21,7 @@ fn around_titles(scene: &Scene) -> Vec<Rect> {
 
 /// No title gives way to these lines, because it would then move with each new leader.
 pub(super) fn follows(subject: &Subject, network: &Links, motion: &Motion, scene: &Scene) -> Vec<Mark> {
-    if !subject.cue.shows(Kind::Followers) {
+    if !subject.cue.shows(SymbolKind::Followers) {
         return Vec::new();
     }
     let titles = around_titles(scene);

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use recraft_lesson::{Kind, Shown, Sign};
+use recraft_lesson::{Shown, Sign, SymbolKind};
 use recraft_protocol::types::Index;
 
 use crate::face::{CellFace, least_width};
@@ -10,7 +10,7 @@ use crate::geometry::{Point, Rect, limited};
 use crate::layout::{Clearance, LEAST_LETTERS};
 use crate::motion::{Motion, STRIP_CELLS, skipped_indexes};
 use crate::palette::{Ink, Tone};
-use crate::scene::{BOLD, Cell, CellTerms, Look, Mark, Scene, Strip};
+use crate::scene::{BOLD, Cell, CellTerms, EntryState, Mark, Scene, Strip};
 use crate::subject::{Entry, Log, Node, Role, Subject};
 use crate::view::{Target, View};
 
@@ -100,7 +100,7 @@ fn value_pitch(subject: &Subject) -> f32 {
 
 /// A selected node shows its log even before a caption has named the entries.
 fn is_wanted(subject: &Subject, view: &View, node: &Node) -> bool {
-    subject.cue.shows(Kind::Entries) || view.selection == Some(Target::Node(node.id))
+    subject.cue.shows(SymbolKind::Entries) || view.selection == Some(Target::Node(node.id))
 }
 
 /// The place of a node, and how wide its log can be.
@@ -153,12 +153,12 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
         motion.log_end(cluster.id),
         if is_whole { newest.max(STRIP_CELLS) } else { STRIP_CELLS },
     );
-    let terms = match (view.terms, subject.cue.shows(Kind::Terms)) {
+    let terms = match (view.terms, subject.cue.shows(SymbolKind::Terms)) {
         (true, _) => CellTerms::Large,
         (false, true) if !subject.is_under_load && !view.large => CellTerms::Small,
         (false, _) => CellTerms::Hidden,
     };
-    let committed = if subject.cue.shows(Kind::Band) { cluster.committed } else { None };
+    let committed = if subject.cue.shows(SymbolKind::Band) { cluster.committed } else { None };
     let above_outline = site.clearance.below - row.height - TO_OUTLINE;
     let top = limited(above_outline, LEAST_TOP * site.radius, TOP * site.radius);
     let mut strip = Strip {
@@ -179,10 +179,10 @@ fn strip(subject: &Subject, node: &Node, site: Site, view: &View, motion: &Motio
         if node.cluster.is_some() {
             fill(&mut cell, subject, log, entry);
         }
-        if node.role == Role::Down && cell.look != Look::Missing {
+        if node.role == Role::Down && cell.look != EntryState::Missing {
             cell.ink = Ink::Down;
         }
-        if cell.look != Look::Missing || subject.cue.shows(Kind::Differences) {
+        if cell.look != EntryState::Missing || subject.cue.shows(SymbolKind::Differences) {
             strip.cells.push(cell);
         }
     }
@@ -272,7 +272,7 @@ fn blank(index: Index, place: Range<f32>) -> Cell {
         index,
         x: place.start,
         w: place.end - place.start,
-        look: Look::Missing,
+        look: EntryState::Missing,
         ink: Ink::Muted,
         term: None,
         boundary: false,
@@ -286,17 +286,17 @@ fn blank(index: Index, place: Range<f32>) -> Cell {
 fn fill(cell: &mut Cell, subject: &Subject, log: &Log, entry: Option<Entry>) {
     let Some(entry) = entry else {
         if cell.index <= log.snapshot {
-            cell.look = Look::Compacted;
+            cell.look = EntryState::Compacted;
         }
         return;
     };
-    cell.look = if cell.index <= log.commit { Look::Committed } else { Look::Open };
+    cell.look = if cell.index <= log.commit { EntryState::Committed } else { EntryState::Open };
     cell.ink = subject.ink(entry.origin, Tone::Solid);
     cell.term = entry.origin.map(|origin| origin.term);
-    cell.boundary = entry.ends_epoch && subject.cue.shows(Kind::Band);
+    cell.boundary = entry.ends_epoch && subject.cue.shows(SymbolKind::Band);
     cell.face = entry.face.or(cell.term.map(CellFace::Term));
     cell.is_foreign = entry.is_foreign;
     // In the band, it would look like the committed entry without its hatching.
-    cell.is_outvoted =
-        entry.is_outvoted && (subject.cue.shows(Kind::Differences) || subject.cue.shows(Kind::Band));
+    cell.is_outvoted = entry.is_outvoted
+        && (subject.cue.shows(SymbolKind::Differences) || subject.cue.shows(SymbolKind::Band));
 }

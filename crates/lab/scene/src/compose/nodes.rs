@@ -2,7 +2,7 @@
 
 use recraft_explain::words::lists::time_in_brief;
 use recraft_i18n::t;
-use recraft_lesson::{Kind, Shown};
+use recraft_lesson::{Shown, SymbolKind};
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, Epoch, EpochTerm};
 
@@ -37,7 +37,7 @@ pub(super) fn nodes(subject: &Subject, view: &View, motion: &Motion, scene: &mut
         let mut without_quorum = subject.clusters.iter().flat_map(|cluster| &cluster.without_quorum);
         let is_selected = node.is_in_focus || view.selection == Some(Target::Node(node.id));
         let steps_back = scene.light.node_steps_back(node.id);
-        let shows_term = view.terms || is_selected || (subject.cue.shows(Kind::Terms) && !steps_back);
+        let shows_term = view.terms || is_selected || (subject.cue.shows(SymbolKind::Terms) && !steps_back);
         let keeps_term = view.shows_protocol
             && subject.board.is_none()
             && !matches!(node.role, Role::Down | Role::Spare)
@@ -92,10 +92,10 @@ fn short_names(subject: &Subject, room: f32) -> ShortNames {
 
 /// A timer that is on hold has no ring, unless the caption is about timers.
 fn timer(subject: &Subject, node: &Node) -> Option<f32> {
-    if !subject.cue.shows(Kind::Timers) {
+    if !subject.cue.shows(SymbolKind::Timers) {
         return None;
     }
-    let is_explained = subject.cue.names(Shown::Kind(Kind::Timers)) && node.role == Role::Follower;
+    let is_explained = subject.cue.names(Shown::Kind(SymbolKind::Timers)) && node.role == Role::Follower;
     if node.timer.is_none() && is_explained {
         return Some(1.0);
     }

@@ -2,7 +2,7 @@
 //! moves must keep its speed, so only its look changes.
 
 use crate::geometry::{Point, Rect};
-use crate::scene::{Fare, FlightMark, Mark, Obstacle, Scene, Title, Words};
+use crate::scene::{FlightMark, FlightState, Mark, Obstacle, Scene, Title, Words};
 use crate::view::{Grip, View};
 
 /// A message steps aside by these shares of its way. The nearest comes first.
@@ -25,7 +25,7 @@ pub(super) fn pass(view: &View, scene: &mut Scene) {
             continue;
         }
         flight.obstacle = obstacle_at(flight.at, flight.size, &obstacles);
-        if flight.obstacle.is_some() && is_at_caption && flight.fare == Fare::Flying {
+        if flight.obstacle.is_some() && is_at_caption && flight.fare == FlightState::Flying {
             step_aside(flight, &obstacles);
         }
         if flight.obstacle == Some(Obstacle::Text) && (flight.selected || flight.hovered) {

@@ -8,7 +8,7 @@ use super::{
     Bar, Drag, Fill, LETTERS, Lane, Picture, PinKey, PinMark, PinState, Row, SMALL_LETTERS, Shade, Sign,
 };
 use crate::geometry::{Point, Rect, pt};
-use crate::paint::{Brush, Face, Stroke};
+use crate::paint::{Brush, Font, Stroke};
 use crate::palette::{Ink, Theme, Tone};
 use crate::scene::Align;
 use crate::svg::drawn;
@@ -112,7 +112,7 @@ fn state_label(bar: &Bar, frame: Rect, obstacles: &[Rect], future_x: f32, brush:
     });
     for (room, ink) in parts {
         if let Some(text) = bar.labels.iter().find(|text| width(text, SMALL_LETTERS) + 10.0 <= room.w) {
-            let face = Face { size: SMALL_LETTERS, bold: false, align: Align::Start, ink };
+            let face = Font { size: SMALL_LETTERS, bold: false, align: Align::Start, ink };
             return brush.text(text, pt(room.x + 6.0, room.centre().y), face);
         }
     }
@@ -236,7 +236,7 @@ fn label(bar: &Bar, room: Rect, is_future: bool, has_duration: bool, brush: &mut
         fill if is_future || fill == Fill::Hint => Ink::Muted,
         _ => Ink::Text,
     };
-    brush.text(text, room.centre(), Face::middle(ink, size));
+    brush.text(text, room.centre(), Font::middle(ink, size));
 }
 
 /// A tag whose point is at the time of the command.
@@ -260,17 +260,17 @@ fn pin(pin: &PinMark, frame: Rect, is_selected: bool, brush: &mut dyn Brush) {
     if matches!(pin.id, PinKey::Note(_)) && !is_selected {
         brush.fill(Ink::Idle, 1.0);
         brush.stroke(Stroke::new(Ink::Muted, 1.0));
-        return brush.text(&pin.label, middle, Face::middle(Ink::Text, LETTERS));
+        return brush.text(&pin.label, middle, Font::middle(Ink::Text, LETTERS));
     }
     if pin.state == PinState::On {
         brush.stroke(Stroke::new(Ink::Stage, 2.0));
         brush.fill(ink, 1.0);
-        return brush.text(&pin.label, middle, Face::middle(Ink::OnSolid, LETTERS).bold());
+        return brush.text(&pin.label, middle, Font::middle(Ink::OnSolid, LETTERS).bold());
     }
     brush.fill(Ink::Stage, 1.0);
     let stroke = Stroke::new(ink, 1.2);
     brush.stroke(if pin.state == PinState::Off { stroke.dashed(3.0, 3.0) } else { stroke });
-    brush.text(&pin.label, middle, Face::middle(ink, LETTERS));
+    brush.text(&pin.label, middle, Font::middle(ink, LETTERS));
     if pin.state == PinState::Off {
         across(Rect::centred(middle, frame.w - 18.0, 0.0), Stroke::new(ink, 1.0), brush);
     }
@@ -294,7 +294,7 @@ fn names(picture: &Picture, brush: &mut dyn Brush) {
     for (row, frame) in &picture.rows {
         let ink = if row.is_before { Ink::Muted } else { Ink::Text };
         let bold = matches!(row.lane, Lane::Node(_) | Lane::Client(_) | Lane::Cluster(_));
-        let face = Face { size: LETTERS, bold, align: Align::Start, ink };
+        let face = Font { size: LETTERS, bold, align: Align::Start, ink };
         brush.text(&clip(&row.name, LETTERS, right - 8.0), pt(4.0, frame.centre().y), face);
     }
 }
@@ -302,9 +302,9 @@ fn names(picture: &Picture, brush: &mut dyn Brush) {
 fn times(picture: &Picture, brush: &mut dyn Brush) {
     let Some((_, last)) = picture.rows.last() else { return };
     let line = Rect { y: last.bottom(), h: TIMES_PX, ..*last };
-    let face = Face { size: SMALL_LETTERS, bold: false, align: Align::Start, ink: Ink::Muted };
+    let face = Font { size: SMALL_LETTERS, bold: false, align: Align::Start, ink: Ink::Muted };
     let end = duration(picture.time_in_view().end);
-    brush.text(&end, pt(line.right() - 2.0, line.centre().y), Face { align: Align::End, ..face });
+    brush.text(&end, pt(line.right() - 2.0, line.centre().y), Font { align: Align::End, ..face });
 
     for (x, text) in picture.times() {
         upright(x, line, Stroke::new(Ink::Faint, 1.0), brush);

@@ -25,7 +25,7 @@ mod row;
 mod spacing;
 pub(crate) mod spares;
 
-use recraft_lesson::{Kind, Shown};
+use recraft_lesson::{Shown, SymbolKind};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::order::Order;
 
@@ -335,11 +335,11 @@ impl Uses {
         let cue = &subject.cue;
         let lines = subject.clusters.iter().map(|cluster| cluster.quorum.len());
         Self {
-            keys: subject.knows_keys && (cue.uses(Kind::Keys) || subject.is_proposing_split()),
-            clients: (subject.knows_keys || !subject.clients.is_empty()) && cue.uses(Kind::Clients),
-            entries: cue.uses(Kind::Entries),
-            votes: subject.knows_keys && cue.uses(Kind::Votes),
-            quorum_lines: lines.fold(usize::from(cue.uses(Kind::Quorum)), usize::max),
+            keys: subject.knows_keys && (cue.uses(SymbolKind::Keys) || subject.is_proposing_split()),
+            clients: (subject.knows_keys || !subject.clients.is_empty()) && cue.uses(SymbolKind::Clients),
+            entries: cue.uses(SymbolKind::Entries),
+            votes: subject.knows_keys && cue.uses(SymbolKind::Votes),
+            quorum_lines: lines.fold(usize::from(cue.uses(SymbolKind::Quorum)), usize::max),
         }
     }
 }
@@ -355,9 +355,9 @@ enum UpperRow {
 
 impl UpperRow {
     fn of(subject: &Subject) -> Self {
-        if !subject.cue.shows(Kind::Keys) && !subject.is_proposing_split() {
+        if !subject.cue.shows(SymbolKind::Keys) && !subject.is_proposing_split() {
             Self::Clients
-        } else if subject.cue.shows(Kind::Clients) || subject.clients.iter().any(Client::is_wronged) {
+        } else if subject.cue.shows(SymbolKind::Clients) || subject.clients.iter().any(Client::is_wronged) {
             Self::Both
         } else {
             Self::Keys

@@ -6,7 +6,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::palette::{Ink, Tone};
 use crate::scene::{Align, Ballot, BallotForm, Ballots, Tray, VoteArrow};
 
-use super::{Brush, Face, Stroke};
+use super::{Brush, Font, Stroke};
 
 /// The number of dashes around a ballot that is not given.
 const DASHES: f32 = 10.0;
@@ -19,11 +19,11 @@ pub(super) fn ballots(ballots: &Ballots, brush: &mut dyn Brush) {
     for tray in &ballots.trays {
         brush.begin();
         stadium(tray.frame, brush);
-        let mut face = Face::middle(Ink::Muted, size);
+        let mut face = Font::middle(Ink::Muted, size);
         if tray.lacks_votes {
             brush.fill(Ink::Patience, 1.0);
             brush.stroke(Stroke::new(Ink::PatienceLine, 0.14 * size));
-            face = Face::middle(Ink::PatienceWord, size).bold();
+            face = Font::middle(Ink::PatienceWord, size).bold();
         } else {
             brush.fill(Ink::OnSolid, 1.0);
             brush.stroke(Stroke::new(Ink::Faint, 1.5));
@@ -66,7 +66,7 @@ fn ballot(ballot: &Ballot, tray: &Tray, hue: u16, size: f32, brush: &mut dyn Bru
     }
     if tray.form == BallotForm::NameInside {
         let ink = if ballot.is_given { Ink::OnSolid } else { Ink::Muted };
-        return brush.text(&ballot.name, at, Face::middle(ink, size).bold());
+        return brush.text(&ballot.name, at, Font::middle(ink, size).bold());
     }
     if ballot.is_given {
         brush.begin();
@@ -74,7 +74,7 @@ fn ballot(ballot: &Ballot, tray: &Tray, hue: u16, size: f32, brush: &mut dyn Bru
         brush.stroke(Stroke::new(Ink::OnSolid, 0.19 * radius));
     }
     let ink = if ballot.is_given { Ink::cluster(hue, 2, Tone::Word) } else { Ink::Muted };
-    let face = Face { size, bold: true, align: Align::Start, ink };
+    let face = Font { size, bold: true, align: Align::Start, ink };
     brush.text(&ballot.name, pt(at.x + radius + 0.35 * size, at.y), face);
 }
 
@@ -87,7 +87,7 @@ fn and(left: Rect, right: Rect, size: f32, brush: &mut dyn Brush) {
     brush.stroke(Stroke::new(Ink::Text, 2.0));
     let plate = Ballots::and_between(left, right, size);
     brush.plate(plate, 0.6 * size, Ink::Text, 1.0);
-    brush.text(Ballots::and(), plate.centre(), Face::middle(Ink::Stage, size).bold());
+    brush.text(Ballots::and(), plate.centre(), Font::middle(Ink::Stage, size).bold());
 }
 
 pub(super) fn vote_arrow(arrow: &VoteArrow, unit: f32, brush: &mut dyn Brush) {

@@ -13,7 +13,7 @@ use crate::text::width;
 use super::faces::{corner, inscription};
 use super::logs::shade_on_disk;
 use super::words::words;
-use super::{Brush, Face, Faint, Stroke};
+use super::{Brush, Faint, Font, Stroke};
 
 /// A filled cell that steps back is paler than other marks, so that its grey text can be read.
 const FAINT_FILL: f32 = 0.5;
@@ -61,7 +61,7 @@ pub(super) fn mark(mark: &BoardMark, brush: &mut dyn Brush) {
             brush.text(
                 &cluster.to_string(),
                 frame.centre(),
-                Face::middle(Ink::cluster(hue, 2, Tone::Word), size).bold(),
+                Font::middle(Ink::cluster(hue, 2, Tone::Word), size).bold(),
             );
         }
         BoardMark::Crown(own) => crown(own, brush),
@@ -232,17 +232,17 @@ fn votes(row: &RowMark, &VotesMark { ref votes, x, has_pips }: &VotesMark, brush
     let size = row.letters;
     let wins_now = votes.wins && !votes.must_wait;
     let ink = if wins_now { Ink::Text } else { Ink::Muted };
-    let face = Face { align: Align::Start, bold: wins_now, ..Face::middle(ink, size) };
+    let face = Font { align: Align::Start, bold: wins_now, ..Font::middle(ink, size) };
     if !has_pips {
         let text = format!("{}/{}{}", votes.given, votes.of, if wins_now { " ✓" } else { "" });
-        brush.text(&text, pt(x, y), Face { bold: false, ..face });
+        brush.text(&text, pt(x, y), Font { bold: false, ..face });
         return;
     }
     if let Some(names) = &votes.names {
         if wins_now {
             brush.text("✓", pt(x, y), face);
         }
-        brush.text(names, pt(x + 1.2 * size, y), Face { size: NAMES * size, ..face });
+        brush.text(names, pt(x + 1.2 * size, y), Font { size: NAMES * size, ..face });
         return;
     }
     let pitch = PIP_PITCH * size;

@@ -7,7 +7,7 @@ use crate::scene::{Align, BOLD, ClientMark, Part, Voice};
 use crate::text::width;
 
 use super::things::{Place, breadth, thing};
-use super::{Brush, Face, Stroke};
+use super::{Brush, Font, Stroke};
 
 /// The size of a fruit and of a label, relative to the text size.
 const FRUIT: f32 = 1.45;
@@ -35,7 +35,7 @@ pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
     let (y, full) = (client.at.y, client.letters());
     if let Some(x) = name_x {
         person(client, brush);
-        brush.text(&client.name, pt(x, y + 0.05 * full), Face { align: Align::Start, ..name_face(client) });
+        brush.text(&client.name, pt(x, y + 0.05 * full), Font { align: Align::Start, ..name_face(client) });
     } else {
         name_or_person(client, brush);
     }
@@ -47,7 +47,7 @@ pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
             Part::Word(word) => {
                 let alarm = client.voice == Voice::Wrong && place + 1 == client.says.len();
                 let ink = if alarm { Ink::Alarm } else { Ink::Text };
-                let face = Face { size, bold: client.voice != Voice::Calm, align: Align::Start, ink };
+                let face = Font { size, bold: client.voice != Voice::Calm, align: Align::Start, ink };
                 brush.text(word, pt(left + 0.22 * size, y), face);
             }
             Part::Thing(own) => {
@@ -59,7 +59,7 @@ pub(super) fn client(client: &ClientMark, brush: &mut dyn Brush) {
         left += room;
     }
     if let Some(why) = why {
-        let face = Face { size: client.reason_size(), bold: false, align: Align::Start, ink: Ink::Muted };
+        let face = Font { size: client.reason_size(), bold: false, align: Align::Start, ink: Ink::Muted };
         brush.text(&client.why, pt(why.x, y), face);
     }
 }
@@ -134,8 +134,8 @@ fn breadth_of(part: &Part, size: f32, voice: Voice) -> f32 {
     }
 }
 
-fn name_face(client: &ClientMark) -> Face {
-    Face::middle(Ink::Text, client.name_size()).bold()
+fn name_face(client: &ClientMark) -> Font {
+    Font::middle(Ink::Text, client.name_size()).bold()
 }
 
 /// Draws the name where there is room for only one of them, because captions use it. A long name does not fit.

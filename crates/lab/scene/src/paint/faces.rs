@@ -5,7 +5,7 @@ use crate::geometry::Rect;
 use crate::palette::Ink;
 
 use super::things::{Place, thing};
-use super::{Brush, Face, diamond};
+use super::{Brush, Font, diamond};
 
 /// The radius of the corners of a cell.
 pub(super) fn corner(frame: Rect) -> f32 {
@@ -25,6 +25,6 @@ pub(super) fn inscription(inscription: &Inscription, ink: Ink, bold: bool, brush
             let side = inscription.face.width(size);
             thing(fruit, Place::new(at, side, side), brush);
         }
-        face => brush.text(&face.text(), at, Face { bold, ..Face::middle(ink, size) }),
+        face => brush.text(&face.text(), at, Font { bold, ..Font::middle(ink, size) }),
     }
 }

@@ -3,7 +3,7 @@
 use crate::geometry::Point;
 use crate::palette::Ink;
 
-use super::{Brush, Face, Stroke};
+use super::{Brush, Font, Stroke};
 
 /// Paints in the same hues, but faintly. Texts are grey, so that they can still be read.
 pub(super) struct Faint<'a>(pub(super) &'a mut dyn Brush);
@@ -60,7 +60,7 @@ impl Brush for Faint<'_> {
         self.0.stroke(stroke.alpha(alpha));
     }
 
-    fn text(&mut self, text: &str, at: Point, face: Face) {
-        self.0.text(text, at, Face { ink: Ink::Muted, ..face });
+    fn text(&mut self, text: &str, at: Point, face: Font) {
+        self.0.text(text, at, Font { ink: Ink::Muted, ..face });
     }
 }

@@ -6,19 +6,19 @@
 
 use crate::geometry::{Point, Rect, pt};
 use crate::palette::Ink;
-use crate::scene::{Fare, FlightMark, Obstacle, Swarm};
+use crate::scene::{FlightMark, FlightState, Obstacle, Swarm};
 use recraft_explain::glyph::Glyph;
 
 use super::things::{Place, thing};
-use super::{Brush, Face, Stroke, diamond};
+use super::{Brush, Font, Stroke, diamond};
 
 /// The length of a trail, as a share of the way.
 const TRAIL: f32 = 0.13;
 
 pub(super) fn flight(flight: &FlightMark, brush: &mut dyn Brush) {
     match flight.fare {
-        Fare::Broken(left) => broken(flight, left, brush),
-        Fare::Flying => {
+        FlightState::Broken(left) => broken(flight, left, brush),
+        FlightState::Flying => {
             way(flight, brush);
             if flight.obstacle == Some(Obstacle::Log) && flight.glyph != Glyph::Heartbeat {
                 let radius = if flight.glyph == Glyph::Ack { 0.75 } else { 1.3 } * flight.size;
@@ -96,7 +96,7 @@ fn label(flight: &FlightMark, text: &str, brush: &mut dyn Brush) {
     let news = flight.is_news();
     let frame = flight.label_box(text, flight.label_at);
     brush.plate(frame, 4.0, Ink::Stage, 0.85);
-    let face = Face::middle(Ink::Text, flight.label_size());
+    let face = Font::middle(Ink::Text, flight.label_size());
     brush.text(text, frame.centre(), if news { face.bold() } else { face });
 }
 
@@ -191,7 +191,7 @@ fn ballot(at: Point, heading: Point, s: f32, ink: Ink, brush: &mut dyn Brush) {
     brush.pill(Rect::new(at.x - 0.85 * s, at.y - s, 1.7 * s, 2.0 * s), s * 0.25);
     brush.fill(Ink::Stage, 1.0);
     brush.stroke(Stroke::new(ink, (s * 0.2).max(1.5)));
-    brush.text("?", at, Face::middle(Ink::Text, s * 1.6).bold());
+    brush.text("?", at, Font::middle(Ink::Text, s * 1.6).bold());
 }
 
 /// Entries in a row, with the first one at the front.
@@ -231,7 +231,7 @@ fn cells(flight: &FlightMark, brush: &mut dyn Brush) {
     }
     if flight.more > 0 && flight.share > 0.15 {
         let at = back.minus(heading.times(s * 0.9));
-        brush.text(&format!("+{}", flight.more), at, Face::middle(Ink::Text, s).bold());
+        brush.text(&format!("+{}", flight.more), at, Font::middle(Ink::Text, s).bold());
     }
 }
 
@@ -332,7 +332,7 @@ fn diamonds(glyph: Glyph, at: Point, heading: Point, s: f32, ink: Ink, brush: &m
             mark(brush, |brush| brush.line(at.minus(back), at.plus(back)), within);
             mark(brush, |brush| brush.line(at.plus(back), at.plus(back.left().times(0.6))), within);
         }
-        Glyph::Query => brush.text("?", at, Face::middle(Ink::Text, s * 1.4).bold()),
+        Glyph::Query => brush.text("?", at, Font::middle(Ink::Text, s * 1.4).bold()),
         _ => {}
     }
 }
@@ -344,7 +344,7 @@ fn client_disc(glyph: Glyph, at: Point, s: f32, brush: &mut dyn Brush) {
     brush.stroke(Stroke::new(ink, (0.18 * s).max(1.5)));
     let within = Stroke::new(Ink::Text, (0.24 * s).max(1.75));
     match glyph {
-        Glyph::Request => brush.text("?", at, Face::middle(Ink::Text, 1.5 * s).bold()),
+        Glyph::Request => brush.text("?", at, Font::middle(Ink::Text, 1.5 * s).bold()),
         Glyph::Reply => mark(brush, |brush| brush.tick(at, 0.5 * s), within),
         _ => mark(brush, |brush| brush.cross(at, 0.35 * s), within),
     }

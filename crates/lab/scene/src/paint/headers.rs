@@ -6,7 +6,7 @@ use crate::scene::{Align, Bridge, Keys, Title};
 use crate::text::{clip, width};
 
 use super::things::{Place, thing};
-use super::{Brush, Face, Stroke};
+use super::{Brush, Font, Stroke};
 
 /// A piece of the key line, in the tint of its cluster. It is empty if no node answers for these keys. The first
 /// key is on the border, like a mark on a ruler.
@@ -21,7 +21,7 @@ pub(super) fn keys(keys: &Keys, brush: &mut dyn Brush) {
     brush.stroke(Stroke::new(tint, 2.0));
     let name = clip(&keys.name, size, frame.right() - keys.name_from());
     if !keys.name.is_empty() {
-        let face = Face { size, bold: false, align: Align::Start, ink };
+        let face = Font { size, bold: false, align: Align::Start, ink };
         brush.text(&name, pt(keys.name_from(), frame.centre().y), face);
     }
     if !keys.things.is_empty() {
@@ -37,7 +37,7 @@ pub(super) fn keys(keys: &Keys, brush: &mut dyn Brush) {
             (false, false) => line,
         });
         let text = if is_handle { format!("\u{2039} {from} \u{203a}") } else { from };
-        brush.text(&text, plate.centre(), Face::middle(Ink::Text, size).bold());
+        brush.text(&text, plate.centre(), Font::middle(Ink::Text, size).bold());
     }
 }
 
@@ -55,7 +55,7 @@ fn data(keys: &Keys, ink: Ink, brush: &mut dyn Brush) {
         if let Some(own) = own {
             thing(own, Place::new(pt(left + side / 2.0, middle.y), 0.82 * room.h, side), brush);
         }
-        let face = Face { size, bold: false, align: Align::Start, ink };
+        let face = Font { size, bold: false, align: Align::Start, ink };
         brush.text(&text, pt(left + side + 0.1 * size, middle.y), face);
     }
 }
@@ -63,7 +63,7 @@ fn data(keys: &Keys, ink: Ink, brush: &mut dyn Brush) {
 /// The name in bold, the epoch after it, and the status.
 pub(super) fn title(title: &Title, brush: &mut dyn Brush) {
     let ink = Ink::cluster(title.hue, 2, Tone::Word);
-    let face = Face { size: title.size, bold: false, align: Align::Start, ink };
+    let face = Font { size: title.size, bold: false, align: Align::Start, ink };
     let room = title.room();
     let from = pt(room.x, room.y + 0.6 * title.size);
     brush.text(&title.name, from, face.bold());
@@ -73,7 +73,7 @@ pub(super) fn title(title: &Title, brush: &mut dyn Brush) {
         brush.text(&title.after_name(), from.plus(pt(title.width_of_name(), 0.0)), face);
     }
     if let Some(status) = &title.status {
-        brush.text(&status.text, status.at, Face { size: status.size, align: status.align, ..face });
+        brush.text(&status.text, status.at, Font { size: status.size, align: status.align, ..face });
     }
 }
 
@@ -90,6 +90,6 @@ pub(super) fn bridge(bridge: &Bridge, brush: &mut dyn Brush) {
     if !bridge.text.is_empty() {
         // In a narrow gap, the word lies on the outlines.
         brush.plate(bridge.room(), 0.4 * size, Ink::Stage, 1.0);
-        brush.text(&bridge.text, bridge.at, Face::middle(Ink::cluster(hue, 2, Tone::Word), size).bold());
+        brush.text(&bridge.text, bridge.at, Font::middle(Ink::cluster(hue, 2, Tone::Word), size).bold());
     }
 }

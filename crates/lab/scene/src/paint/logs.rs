@@ -5,11 +5,11 @@ use crate::face::{CellFace, shortened};
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::Ink;
-use crate::scene::{BOLD, Cell, CellTerms, Look, Mark, Scene, Strip};
+use crate::scene::{BOLD, Cell, CellTerms, EntryState, Mark, Scene, Strip};
 use crate::text::width;
 
 use super::things::{Place, thing};
-use super::{Brush, Face, Faint, Stroke};
+use super::{Brush, Faint, Font, Stroke};
 
 /// From this height on, a cell has its face. One bold sign can be read in a smaller size than words.
 const LEAST_CELL: f32 = 9.0;
@@ -74,29 +74,29 @@ fn bodies(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
         let run = rest.iter().take_while(|cell| (cell.look, cell.ink) == (first.look, first.ink)).count();
         let same;
         (same, rest) = rest.split_at(run);
-        if first.look == Look::Committed && strip.h < LEAST_ROUND {
+        if first.look == EntryState::Committed && strip.h < LEAST_ROUND {
             brush.blocks(&mut same.iter().map(body), first.ink, 1.0);
             continue;
         }
         brush.begin();
         for cell in same {
             match cell.look {
-                Look::Committed => brush.pill(body(cell), corner),
-                Look::Compacted => {
+                EntryState::Committed => brush.pill(body(cell), corner),
+                EntryState::Compacted => {
                     brush.rect(Rect::new(cell.x, strip.y + strip.h * 0.66, cell.w, strip.h * 0.34));
                 }
-                Look::Open | Look::Missing => brush.pill(body(cell).grown(-line / 2.0), corner),
+                EntryState::Open | EntryState::Missing => brush.pill(body(cell).grown(-line / 2.0), corner),
             }
         }
         match first.look {
-            Look::Committed => brush.fill(first.ink, 1.0),
-            Look::Compacted => brush.fill(first.ink, 0.6),
-            Look::Open => {
+            EntryState::Committed => brush.fill(first.ink, 1.0),
+            EntryState::Compacted => brush.fill(first.ink, 0.6),
+            EntryState::Open => {
                 brush.fill(Ink::OnSolid, 1.0);
                 shade_on_disk(first.ink, brush);
                 brush.stroke(Stroke::new(first.ink, line));
             }
-            Look::Missing => brush.stroke(Stroke::new(first.ink, 1.0).alpha(0.85).dashed(1.5, 3.0)),
+            EntryState::Missing => brush.stroke(Stroke::new(first.ink, 1.0).alpha(0.85).dashed(1.5, 3.0)),
         }
     }
 }
@@ -141,7 +141,7 @@ fn more_before(strip: &Strip, brush: &mut dyn Brush) {
     let before = |distance: f32| pt(first.x - distance, strip.y + strip.h / 2.0);
     if let Some(area) = strip.count_area() {
         // In the font of the terms: a change of font takes longer than the text.
-        brush.text(&format!("+{}", first.index - 1), area.centre(), Face::middle(Ink::Muted, area.h).bold());
+        brush.text(&format!("+{}", first.index - 1), area.centre(), Font::middle(Ink::Muted, area.h).bold());
         return;
     }
     // Unlike a text, these dots shrink with the cells, so they never reach the neighbour's log.
@@ -160,7 +160,7 @@ fn dots(strip: &Strip, areas: &mut dyn Iterator<Item = Rect>, ink: Ink, brush: &
 }
 
 fn ink_on(cell: &Cell) -> Ink {
-    if cell.look == Look::Committed { Ink::OnSolid } else { Ink::Text }
+    if cell.look == EntryState::Committed { Ink::OnSolid } else { Ink::Text }
 }
 
 /// Whether a cell is whole enough for a face. At the ends of a log that moves, cells are narrower.
@@ -193,7 +193,7 @@ fn faces(strip: &Strip, cells: &[Cell], brush: &mut dyn Brush) {
         let middle = pt(cell.x + cell.w / 2.0 - left, strip.y + strip.h / 2.0 - aside);
         let mut write = |text: &str, wished: f32| {
             let size = wished.min((cell.w - 2.0) / (BOLD * width(text, 1.0)));
-            brush.text(text, middle, Face::middle(ink_on(cell), size).bold());
+            brush.text(text, middle, Font::middle(ink_on(cell), size).bold());
         };
         let large = (0.62 * scale * strip.h).max(LEAST_LETTERS.min(strip.h));
         match (&cell.face, cell.term) {
@@ -234,20 +234,20 @@ fn corner_term(strip: &Strip, cell: &Cell, brush: &mut dyn Brush) {
     if strip.terms == CellTerms::Small {
         let size = 0.33 * strip.h;
         let at = corner.minus(pt(0.12 * strip.h + width(&text, size) / 2.0, 0.62 * size));
-        brush.text(&text, at, Face::middle(ink_on(cell), size));
+        brush.text(&text, at, Font::middle(ink_on(cell), size));
         return;
     }
     let size = LEAST_LETTERS.min((cell.w - 4.0) / (BOLD * width(&text, 1.0)));
     if strip.h < LEAST_WITH_PLATE {
         let at = pt(cell.x + cell.w / 2.0, corner.y + 0.55 * size);
-        brush.text(&text, at, Face::middle(Ink::Text, size).bold());
+        brush.text(&text, at, Font::middle(Ink::Text, size).bold());
         return;
     }
     let (w, h) = ((BOLD * width(&text, size) + 4.0).max(size), size + 1.0);
     let plate = Rect::new(corner.x - w, corner.y - 0.4 * h, w, h);
     brush.plate(plate, 4.0, Ink::OnSolid, 1.0);
     brush.stroke(Stroke::new(cell.ink, 1.0));
-    brush.text(&text, plate.centre(), Face::middle(Ink::Text, size).bold());
+    brush.text(&text, plate.centre(), Font::middle(Ink::Text, size).bold());
 }
 
 /// The bars after the entries that end an epoch.

@@ -7,7 +7,7 @@ use crate::layout::LEAST_LETTERS;
 use crate::palette::Ink;
 use crate::scene::{ManagerMark, Tether};
 
-use super::{Brush, Face, Stroke};
+use super::{Brush, Font, Stroke};
 
 const CORNER: f32 = 8.0;
 const NAME_SIZE: f32 = 17.0;
@@ -26,8 +26,8 @@ pub(super) fn manager(manager: &ManagerMark, brush: &mut dyn Brush) {
         brush.plate(frame, CORNER, Ink::Text, 1.0);
     }
     let ink = if manager.is_down { Ink::Text } else { Ink::Stage };
-    brush.text(t!("Manager"), middle.minus(pt(0.0, 0.18 * frame.h)), Face::middle(ink, NAME_SIZE).bold());
-    brush.text(manager.status, middle.plus(pt(0.0, 0.24 * frame.h)), Face::middle(ink, LEAST_LETTERS));
+    brush.text(t!("Manager"), middle.minus(pt(0.0, 0.18 * frame.h)), Font::middle(ink, NAME_SIZE).bold());
+    brush.text(manager.status, middle.plus(pt(0.0, 0.24 * frame.h)), Font::middle(ink, LEAST_LETTERS));
 }
 
 pub(super) fn tether(tether: Tether, brush: &mut dyn Brush) {

@@ -71,7 +71,7 @@ impl Stroke {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Face {
+pub struct Font {
     /// In pixels.
     pub size: f32,
     pub bold: bool,
@@ -80,7 +80,7 @@ pub struct Face {
     pub ink: Ink,
 }
 
-impl Face {
+impl Font {
     #[must_use]
     pub const fn middle(ink: Ink, size: f32) -> Self {
         Self { size, bold: false, align: Align::Middle, ink }
@@ -111,7 +111,7 @@ pub trait Brush {
     /// Draws the outline of the path. You can use the same path again.
     fn stroke(&mut self, stroke: Stroke);
     /// Writes text. `at` is in the middle of its height.
-    fn text(&mut self, text: &str, at: Point, face: Face);
+    fn text(&mut self, text: &str, at: Point, face: Font);
 
     fn polygon(&mut self, points: &[Point]) {
         if let Some((&first, rest)) = points.split_first() {

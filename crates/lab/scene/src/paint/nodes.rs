@@ -3,11 +3,11 @@
 use std::f32::consts::{FRAC_PI_2, TAU};
 
 use recraft_i18n::t;
-use recraft_lesson::Kind;
+use recraft_lesson::SymbolKind;
 use recraft_sim::order::Order;
 
 use super::things::{self, Place};
-use super::{Brush, Face as Lettering, Faint, Stroke};
+use super::{Brush, Faint, Font, Stroke};
 use crate::geometry::{Point, Rect, pt};
 use crate::layout::LEAST_LETTERS;
 use crate::palette::{Ink, Tone};
@@ -70,7 +70,7 @@ pub(super) fn moving(scene: &Scene, marks: &[Mark], brush: &mut dyn Brush) {
         Faint::when(scene.light.node_steps_back(node.id), brush, |brush| {
             if let Some(text) = on_rim(node) {
                 let mut down = node.rim_below();
-                if shows_data(node) && !scene.cue.shows(Kind::Entries) {
+                if shows_data(node) && !scene.cue.shows(SymbolKind::Entries) {
                     // On a small node, the tag would cover the fruit. It moves into the free room of the log.
                     down = down.max(0.68 * node.radius + 0.6 * LEAST_LETTERS);
                 }
@@ -263,13 +263,13 @@ fn letters(node: &NodeMark, ink: Ink, brush: &mut dyn Brush) {
     };
     let (text, size) = name(node, name_size * r);
     if width(&text, size) <= 2.0 * r {
-        brush.text(&text, pt(at.x, at.y - up * r), Lettering::middle(ink, size).bold());
+        brush.text(&text, pt(at.x, at.y - up * r), Font::middle(ink, size).bold());
     }
     if has_data {
         data(node, ink, brush);
     }
     if let Some((down, (text, size))) = last {
-        let face = Lettering::middle(if ink == Ink::OnSolid { ink } else { Ink::Text }, size);
+        let face = Font::middle(if ink == Ink::OnSolid { ink } else { Ink::Text }, size);
         brush.text(text, pt(at.x, at.y + down), face);
     }
     if has_data && node.more > 0 {
@@ -324,7 +324,7 @@ fn on_rim(node: &NodeMark) -> Option<&str> {
 fn tag(text: &str, at: Point, line: Ink, brush: &mut dyn Brush) {
     brush.plate(tag_area(text, at), 5.0, Ink::OnSolid, 1.0);
     brush.stroke(Stroke::new(line, 1.0));
-    brush.text(text, at, Lettering::middle(Ink::Text, LEAST_LETTERS));
+    brush.text(text, at, Font::middle(Ink::Text, LEAST_LETTERS));
 }
 
 fn tag_area(text: &str, at: Point) -> Rect {
@@ -439,7 +439,7 @@ fn crown(foot: Point, half: f32, term: Option<u64>, is_hollow: bool, brush: &mut
     {
         let text = term.to_string();
         let size = (0.58 * half).max(LEAST_LETTERS).min(1.7 * half / width(&text, 1.0));
-        brush.text(&text, p(0.0, -0.3), Lettering::middle(around, size).bold());
+        brush.text(&text, p(0.0, -0.3), Font::middle(around, size).bold());
     }
 }
 
@@ -453,7 +453,7 @@ fn extras(node: &NodeMark, brush: &mut dyn Brush) {
         let size = (0.36 * r).max(LEAST_LETTERS);
         brush.disc(at, 0.68 * size, Ink::Alarm, 1.0);
         brush.stroke(Stroke::new(Ink::OnSolid, 1.5));
-        brush.text("!", at, Lettering::middle(Ink::OnSolid, size).bold());
+        brush.text("!", at, Font::middle(Ink::OnSolid, size).bold());
     }
     // One box for each cluster that merges. It is filled when the node has the data of that cluster.
     let side = (r * 0.4).max(9.0);

@@ -8,7 +8,7 @@ use crate::scene::{BOLD, Broken, Loose};
 use crate::text::{clip, width};
 use crate::thing::{Fruit, Presence, Thing};
 
-use super::{Brush, Face, Stroke};
+use super::{Brush, Font, Stroke};
 
 /// A curve in a box from -12 to 12: its start, and for each piece the control point and the end.
 type Curve = ([f32; 2], &'static [[f32; 4]]);
@@ -240,7 +240,7 @@ fn draw_fruit(fruit: Fruit, thing: &Thing, place: Place, brush: &mut dyn Brush) 
     // A text has no alpha, so it is left out when its box has nearly faded.
     if thing.is_written() && alpha > FADED {
         let middle = place.at.plus(pt(0.0, 0.08 * place.size));
-        brush.text(&thing.value, middle, Face::middle(Ink::Text, 0.42 * place.size).bold());
+        brush.text(&thing.value, middle, Font::middle(Ink::Text, 0.42 * place.size).bold());
     }
 }
 
@@ -312,7 +312,7 @@ fn label(thing: &Thing, place: Place, brush: &mut dyn Brush) {
     let up = if thing.look == 2 { 0.05 * high } else { 0.0 };
     let middle = at.plus(pt(if hole { 0.17 } else { 0.05 } * high, -up));
     if alpha > FADED {
-        brush.text(&text, middle, Face::middle(ink, size).bold());
+        brush.text(&text, middle, Font::middle(ink, size).bold());
     }
 }
 
@@ -344,7 +344,7 @@ pub(super) fn broken(broken: &Broken, brush: &mut dyn Brush) {
         brush.fill(value.colour.map_or(Ink::OnSolid, Ink::Value), 1.0);
         brush.stroke(Stroke::new(Ink::Text, pen));
         if value.is_written() {
-            brush.text(&value.value, at(5.2 * side, 1.0), Face::middle(Ink::Text, 0.26 * size).bold());
+            brush.text(&value.value, at(5.2 * side, 1.0), Font::middle(Ink::Text, 0.26 * size).bold());
         }
     }
     brush.begin();

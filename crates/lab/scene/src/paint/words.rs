@@ -4,7 +4,7 @@ use crate::geometry::{Point, Rect, pt};
 use crate::palette::{Ink, Tone};
 use crate::scene::{Pips, Pointer, Words};
 
-use super::{Brush, Face, Stroke};
+use super::{Brush, Font, Stroke};
 
 /// Smaller numbers are left out.
 const READABLE: f32 = 6.5;
@@ -18,13 +18,13 @@ pub(super) fn pips(pips: &Pips, brush: &mut dyn Brush) {
         if pip.given {
             brush.disc(pip.at, r, Ink::cluster(pip.hue, 2, Tone::Solid), 1.0);
             if shows_number {
-                brush.text(&number, pip.at, Face::middle(Ink::OnSolid, size).bold());
+                brush.text(&number, pip.at, Font::middle(Ink::OnSolid, size).bold());
             }
         } else {
             brush.disc(pip.at, r - 0.75, Ink::Stage, 1.0);
             brush.stroke(Stroke::new(Ink::cluster(pip.hue, 2, Tone::Line), 1.5));
             if shows_number {
-                brush.text(&number, pip.at, Face::middle(Ink::Muted, size));
+                brush.text(&number, pip.at, Font::middle(Ink::Muted, size));
             }
         }
     }
@@ -39,7 +39,7 @@ pub(super) fn words(words: &Words, brush: &mut dyn Brush) {
     if words.ground {
         brush.plate(words.bounds().grown(3.0), 6.0, Ink::Stage, 0.85);
     }
-    let face = Face { size: words.size, bold: words.bold, align: words.align, ink: words.ink };
+    let face = Font { size: words.size, bold: words.bold, align: words.align, ink: words.ink };
     brush.text(&words.text, words.at, face);
 }
 

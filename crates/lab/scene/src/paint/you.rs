@@ -5,7 +5,7 @@ use crate::palette::{Ink, Tone};
 use crate::scene::{Arrow, Bubble, Tag, TagLook, YouMark};
 
 use super::ballots::stadium;
-use super::{Brush, Face, Faint, Stroke};
+use super::{Brush, Faint, Font, Stroke};
 
 /// How far a ballot leans, in radians.
 const TILT: f32 = 0.18;
@@ -73,11 +73,11 @@ fn bubble(bubble: &Bubble, brush: &mut dyn Brush) {
     }
     let middle = frame.centre();
     if detail.is_empty() {
-        return brush.text(text, middle, Face::middle(Ink::OnSolid, *size).bold());
+        return brush.text(text, middle, Font::middle(Ink::OnSolid, *size).bold());
     }
     let line = pt(0.0, 0.6 * size);
-    brush.text(text, middle.minus(line), Face::middle(Ink::OnSolid, *size).bold());
-    brush.text(detail, middle.plus(line), Face::middle(Ink::OnSolid, 0.92 * size));
+    brush.text(text, middle.minus(line), Font::middle(Ink::OnSolid, *size).bold());
+    brush.text(detail, middle.plus(line), Font::middle(Ink::OnSolid, 0.92 * size));
 }
 
 fn tag(tag: &Tag, brush: &mut dyn Brush) {
@@ -93,5 +93,5 @@ fn tag(tag: &Tag, brush: &mut dyn Brush) {
         TagLook::Lacking => (Ink::PatienceLine, Ink::PatienceWord),
     };
     brush.stroke(Stroke::new(line, 1.5));
-    brush.text(&tag.text, tag.frame.centre(), Face::middle(word, tag.size).bold());
+    brush.text(&tag.text, tag.frame.centre(), Font::middle(word, tag.size).bold());
 }

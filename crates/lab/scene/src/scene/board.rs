@@ -1,7 +1,7 @@
 //! The marks of the board, apart from nodes, messages, clients and hulls.
 
-use recraft_explain::words::legend::Mark as Sign;
-use recraft_lesson::{Kind, Shown};
+use recraft_explain::words::legend::LegendSymbol;
+use recraft_lesson::{Shown, SymbolKind};
 use recraft_protocol::types::{ClusterId, Index, NodeId, Term};
 
 use super::{Mark, Scene, Words};
@@ -226,30 +226,35 @@ impl BoardMark {
     }
 
     /// The symbols of the legend in this mark.
-    pub(super) fn signs(&self) -> Vec<Sign> {
+    pub(super) fn signs(&self) -> Vec<LegendSymbol> {
         let of_cell = |cell: &BoardCell| {
             let kind = match cell.kind {
-                CellKind::Fold { .. } | CellKind::Snapshot | CellKind::Merged => Sign::Fold,
-                CellKind::Missing => Sign::Believed,
-                CellKind::Entry if cell.is_filled => Sign::Committed,
-                CellKind::Entry if cell.ink == Ink::Down => Sign::Down,
-                CellKind::Entry => Sign::Uncommitted,
+                CellKind::Fold { .. } | CellKind::Snapshot | CellKind::Merged => LegendSymbol::Fold,
+                CellKind::Missing => LegendSymbol::Believed,
+                CellKind::Entry if cell.is_filled => LegendSymbol::Committed,
+                CellKind::Entry if cell.ink == Ink::Down => LegendSymbol::Down,
+                CellKind::Entry => LegendSymbol::Uncommitted,
             };
             let is_config = cell.face.as_ref().is_some_and(|it| it.face.is_config());
-            [Some(kind), cell.differs.then_some(Sign::Outvoted), is_config.then_some(Sign::ConfigCell)]
+            [
+                Some(kind),
+                cell.differs.then_some(LegendSymbol::Outvoted),
+                is_config.then_some(LegendSymbol::ConfigCell),
+            ]
         };
         match self {
-            Self::Band(band) => {
-                [Some(Sign::Band), band.ends_epoch.then_some(Sign::Boundary)].into_iter().flatten().collect()
-            }
+            Self::Band(band) => [Some(LegendSymbol::Band), band.ends_epoch.then_some(LegendSymbol::Boundary)]
+                .into_iter()
+                .flatten()
+                .collect(),
             Self::Row(row) => row
                 .cells
                 .iter()
                 .flat_map(of_cell)
-                .chain([row.next.map(|_| Sign::Believed)])
+                .chain([row.next.map(|_| LegendSymbol::Believed)])
                 .flatten()
                 .collect(),
-            Self::Side(_) => vec![Sign::Cut],
+            Self::Side(_) => vec![LegendSymbol::Cut],
             _ => Vec::new(),
         }
     }
@@ -261,13 +266,13 @@ impl BoardMark {
             Shown::Sign(sign) => {
                 cell.face.as_ref().is_some_and(|it| it.face == CellFace::Letter(sign.letter()))
             }
-            Shown::Kind(Kind::Entries) => cell.kind == CellKind::Entry,
-            Shown::Kind(Kind::Differences) => cell.differs,
+            Shown::Kind(SymbolKind::Entries) => cell.kind == CellKind::Entry,
+            Shown::Kind(SymbolKind::Differences) => cell.differs,
             _ => false,
         };
         match (self, shown) {
-            (Self::Band(band), Shown::Kind(Kind::Band)) => vec![band.frame],
-            (Self::Row(row), Shown::Kind(Kind::Progress)) => {
+            (Self::Band(band), Shown::Kind(SymbolKind::Band)) => vec![band.frame],
+            (Self::Row(row), Shown::Kind(SymbolKind::Progress)) => {
                 let triangle = |x| Rect::square(pt(x, row.frame.bottom() + row.below / 2.0), row.below / 2.0);
                 row.next.map(triangle).into_iter().collect()
             }

@@ -1,6 +1,6 @@
 //! Takes the answers out of a picture while a question is open.
 
-use recraft_lesson::Kind;
+use recraft_lesson::SymbolKind;
 
 use super::{BoardMark, Mark, Scene, Symbol};
 
@@ -8,8 +8,8 @@ impl Scene {
     /// Removes votes, quorums, the grey of a side that has none, and the texts about what clusters wait for. Places and past events stay
     /// visible. So do the votes of candidates and the hatching in the band, if the question names them as its evidence.
     pub fn hide_answers(&mut self) {
-        let keeps_votes = self.cue.asks_for(Kind::Votes);
-        let names_band = self.cue.asks_for(Kind::Band);
+        let keeps_votes = self.cue.asks_for(SymbolKind::Votes);
+        let names_band = self.cue.asks_for(SymbolKind::Band);
         let keeps_hatching = names_band
             && self.rows().flat_map(|row| &row.cells).any(|cell| cell.differs && cell.contradicts_band);
         self.marks.retain_mut(|mark| match mark {

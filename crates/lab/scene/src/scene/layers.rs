@@ -1,7 +1,7 @@
 //! The layers of a picture. Clusters, nodes and some labels stay the same from frame to frame, so a renderer can keep them.
 //! Messages and logs change all the time. They are between the clusters and the nodes, and messages pass over logs.
 
-use super::{Fare, Mark, NodeMark, Scene, Voice};
+use super::{FlightState, Mark, NodeMark, Scene, Voice};
 
 /// The marks of a picture, from the back to the front.
 pub(crate) struct Layers<'a> {
@@ -63,7 +63,7 @@ impl Scene {
     pub(crate) fn sink_messages(&mut self) {
         let sinks = |mark: &mut Mark| match mark {
             Mark::Flight(flight) => {
-                !(flight.selected || flight.hovered || flight.held || flight.fare != Fare::Flying)
+                !(flight.selected || flight.hovered || flight.held || flight.fare != FlightState::Flying)
             }
             _ => false,
         };

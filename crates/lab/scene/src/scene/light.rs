@@ -1,6 +1,6 @@
 //! Decides what a caption lights, and what steps back.
 
-use recraft_lesson::{Cue, Kind, Shown};
+use recraft_lesson::{Cue, Shown, SymbolKind};
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::flight::{Endpoint, FlightId};
 
@@ -49,7 +49,7 @@ impl Light {
         let clients = subject.clients.iter().map(|client| client.id);
         light.clients = clients.clone().filter(|id| cue.names(Shown::Client(*id))).collect();
         light.dims = light.chooses_nodes || !light.clients.is_empty() || has_named_entry(subject);
-        if light.clients.is_empty() && cue.names(Shown::Kind(Kind::Clients)) {
+        if light.clients.is_empty() && cue.names(Shown::Kind(SymbolKind::Clients)) {
             light.clients = clients.collect();
         }
         light.add_selection(subject, view);
@@ -107,7 +107,7 @@ impl Light {
 
     /// A message is lit if one of its ends is.
     fn add_messages(&mut self, subject: &Subject) {
-        let lights_all = !self.chooses_nodes && subject.cue.names(Shown::Kind(Kind::Messages));
+        let lights_all = !self.chooses_nodes && subject.cue.names(Shown::Kind(SymbolKind::Messages));
         for message in &subject.messages {
             let is_lit = |end: Endpoint| match end {
                 Endpoint::Node(node) => self.nodes.contains(node),
@@ -198,14 +198,16 @@ impl Scene {
             Mark::Title(title) => light.cluster_steps_back(title.cluster),
             Mark::Ballots(ballots) => {
                 let is_lit = ballots.candidate.is_some_and(|node| !light.node_steps_back(node));
-                !is_lit && !cue.names(Shown::Kind(Kind::Votes))
+                !is_lit && !cue.names(Shown::Kind(SymbolKind::Votes))
             }
             Mark::VoteArrow(arrow) => light.node_steps_back(arrow.voter),
-            Mark::Keys(_) => !cue.names(Shown::Kind(Kind::Keys)),
+            Mark::Keys(_) => !cue.names(Shown::Kind(SymbolKind::Keys)),
             Mark::Client(client) => client.voice != Voice::Wrong && light.client_steps_back(client.id),
             Mark::Flight(flight) => !flight.hovered && light.message_steps_back(flight.id),
             Mark::Swarm(swarm) => swarm.specks.iter().all(|speck| light.message_steps_back(speck.id)),
-            Mark::Link(link) => link.kind == LinkKind::Follows && !cue.names(Shown::Kind(Kind::Followers)),
+            Mark::Link(link) => {
+                link.kind == LinkKind::Follows && !cue.names(Shown::Kind(SymbolKind::Followers))
+            }
             _ => false,
         }
     }
@@ -222,7 +224,7 @@ impl Scene {
     pub fn cell_steps_back(&self, node: NodeId, cell: &Cell) -> bool {
         let names_all = !self.light.chooses_nodes
             && !names_entries(&self.cue)
-            && self.cue.names(Shown::Kind(Kind::Entries));
+            && self.cue.names(Shown::Kind(SymbolKind::Entries));
         let is_harmed = || self.harm().any(|harm| (harm.node, harm.index) == (node, cell.index));
         self.light.node_steps_back(node) && !names_all && !self.is_cell_named(node, cell) && !is_harmed()
     }

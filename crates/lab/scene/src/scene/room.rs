@@ -7,7 +7,7 @@ use crate::layout::LEAST_LETTERS;
 use crate::text::{clip, width};
 
 use super::{
-    Align, Bridge, CellTerms, FlightMark, Keys, Look, Mark, NodeMark, Pips, Status, Strip, Title, Words,
+    Align, Bridge, CellTerms, EntryState, FlightMark, Keys, Mark, NodeMark, Pips, Status, Strip, Title, Words,
 };
 
 impl Mark {
@@ -63,7 +63,9 @@ impl Strip {
     /// Where the number of earlier entries stands, if it is shown. The area is as high as its letters.
     pub(crate) fn count_area(&self) -> Option<Rect> {
         let first = self.cells.first()?;
-        if !(2..=10).contains(&first.index) || first.look == Look::Missing || self.h < Self::LEAST_WITH_COUNT
+        if !(2..=10).contains(&first.index)
+            || first.look == EntryState::Missing
+            || self.h < Self::LEAST_WITH_COUNT
         {
             return None;
         }

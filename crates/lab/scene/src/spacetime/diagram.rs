@@ -18,7 +18,7 @@ use crate::view::Target;
 
 /// The settings of a diagram.
 #[derive(Clone)]
-pub struct Look<'a> {
+pub struct DiagramSettings<'a> {
     /// In CSS pixels.
     pub width: f32,
     pub height: f32,
@@ -103,7 +103,7 @@ pub enum Weight {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Line {
+pub struct MessageLine {
     pub id: FlightId,
     pub glyph: Glyph,
     pub from: Point,
@@ -151,7 +151,7 @@ pub struct Diagram {
     pub ticks: Vec<Tick>,
     pub lanes: Vec<Lane>,
     pub bands: Vec<Band>,
-    pub lines: Vec<Line>,
+    pub lines: Vec<MessageLine>,
     pub signs: Vec<SignMark>,
     /// The place of the present, if it is visible.
     pub now_x: Option<f32>,
@@ -183,7 +183,7 @@ impl Diagram {
     }
 
     /// Gives everything in a chronicle its place, and leaves out what has no room.
-    pub fn draw(chronicle: &Chronicle<'_>, look: &Look<'_>) -> Self {
+    pub fn draw(chronicle: &Chronicle<'_>, look: &DiagramSettings<'_>) -> Self {
         let plan = Plan::new(chronicle, look);
         let now_x = plan.x(chronicle.now_us);
         let lines = plan.lines();
@@ -211,7 +211,7 @@ fn hue(colour: Option<Colour>) -> Option<(u16, u8)> {
 
 struct Plan<'a> {
     chronicle: &'a Chronicle<'a>,
-    look: &'a Look<'a>,
+    look: &'a DiagramSettings<'a>,
     /// The middle of the lane of each node.
     heights: Table<NodeId, f32>,
     others_y: Option<f32>,
@@ -221,7 +221,7 @@ struct Plan<'a> {
 }
 
 impl<'a> Plan<'a> {
-    fn new(chronicle: &'a Chronicle<'a>, look: &'a Look<'a>) -> Self {
+    fn new(chronicle: &'a Chronicle<'a>, look: &'a DiagramSettings<'a>) -> Self {
         let nodes = &chronicle.nodes;
         let node_lanes = nodes.len() + usize::from(chronicle.has_others);
         let count = (node_lanes + usize::from(chronicle.has_clients)).max(1);
@@ -330,7 +330,7 @@ impl<'a> Plan<'a> {
 
     /// If there are too many messages, first leaves out routine messages, then entries. If there are still too many, draws
     /// only every second one, every third one, and so on. A chosen message always stays.
-    fn lines(&self) -> Vec<Line> {
+    fn lines(&self) -> Vec<MessageLine> {
         let messages = &self.chronicle.messages;
         let count_from = |least: Weight| messages.iter().filter(|(_, glyph)| weight(*glyph) >= least).count();
         let fits = |least: &Weight| count_from(*least) <= LINES_MAX;
@@ -349,12 +349,12 @@ impl<'a> Plan<'a> {
         lines
     }
 
-    fn line(&self, id: FlightId, glyph: Glyph) -> Option<Line> {
+    fn line(&self, id: FlightId, glyph: Glyph) -> Option<MessageLine> {
         let way = (self.chronicle.way)(id)?;
         let (from_y, to_y) = (self.y(way.from)?, self.y(way.to)?);
         let place = |point: Waypoint| pt(self.x(point.at_us), from_y + (to_y - from_y) * point.share);
         let chosen = self.is_chosen(Target::Flight(id));
-        Some(Line {
+        Some(MessageLine {
             id,
             glyph,
             from: pt(self.x(way.sent_us), from_y),

@@ -27,7 +27,7 @@ mod paint;
 use recraft_sim::world::World;
 
 pub use cone::{Cone, Focus};
-pub use diagram::{Annotations, Diagram, Look, Verdict};
+pub use diagram::{Annotations, Diagram, DiagramSettings, Verdict};
 pub use hit::hit;
 pub use lives::{Lives, Sign};
 pub use of_run::involves;
@@ -36,7 +36,7 @@ pub use paint::{paint, svg};
 impl Diagram {
     /// Draws a part of the past of a run.
     #[must_use]
-    pub fn of(world: &World, lives: &Lives, look: &Look) -> Self {
+    pub fn of(world: &World, lives: &Lives, look: &DiagramSettings) -> Self {
         let mut diagram = Self::draw(&of_run::chronicle(world, lives, look), look);
         if let Some(annotations) = &look.annotations {
             diagram.note = of_run::note(&diagram, annotations, look.selection, world);

@@ -17,11 +17,15 @@ use crate::short_names::ShortNames;
 use crate::view::Target;
 
 use super::chronicle::{Axis, Chronicle, Colour, Event, Life, Period, Standing, Way, Waypoint};
-use super::diagram::{Annotations, Diagram, Look, NAMES, Verdict};
+use super::diagram::{Annotations, Diagram, DiagramSettings, NAMES, Verdict};
 use super::lives::{Lives, State};
 
 /// The time that `look` shows, with its cone.
-pub(super) fn chronicle<'a>(world: &'a World, lives: &'a Lives, look: &'a Look<'a>) -> Chronicle<'a> {
+pub(super) fn chronicle<'a>(
+    world: &'a World,
+    lives: &'a Lives,
+    look: &'a DiagramSettings<'a>,
+) -> Chronicle<'a> {
     // The name of a cluster stands on the left of its first node. A single cluster leaves this room to the names.
     let labels_clusters = world.names().is_empty() || world.lineage().iter().count() > 1;
     let names = ShortNames::fitting(NAMES - if labels_clusters { 31.0 } else { 12.0 }, 12.0, world.names());
@@ -74,7 +78,7 @@ pub(super) fn note(
 struct Past<'a> {
     world: &'a World,
     lives: &'a Lives,
-    look: &'a Look<'a>,
+    look: &'a DiagramSettings<'a>,
     names: ShortNames,
     kin: Table<ClusterId, Kin>,
 }

@@ -3,13 +3,13 @@
 use recraft_i18n::t;
 
 use crate::geometry::{Point, Rect, pt};
-use crate::paint::{Brush, Face, Stroke, diamond};
+use crate::paint::{Brush, Font, Stroke, diamond};
 use crate::palette::{Ink, Theme, Tone};
 use crate::scene::Align;
 use recraft_explain::glyph::Glyph;
 use recraft_explain::words::messages;
 
-use super::diagram::{AXIS, Band, Diagram, Lane, Line, NAMES, SignMark, Weight};
+use super::diagram::{AXIS, Band, Diagram, Lane, MessageLine, NAMES, SignMark, Weight};
 use super::lives::Sign;
 
 /// The opacity of items outside the cone.
@@ -65,7 +65,7 @@ pub fn paint(diagram: &Diagram, brush: &mut dyn Brush) {
         brush.begin();
         brush.rect(Rect::new(diagram.width - 2.0 - width, 0.0, width + 2.0, 18.0));
         brush.fill(Ink::Stage, 0.92);
-        brush.text(&text, at, Face { align: Align::End, ..Face::middle(Ink::Muted, 10.5) });
+        brush.text(&text, at, Font { align: Align::End, ..Font::middle(Ink::Muted, 10.5) });
     }
 }
 
@@ -95,7 +95,7 @@ fn axis(diagram: &Diagram, brush: &mut dyn Brush) {
 fn times(diagram: &Diagram, brush: &mut dyn Brush) {
     let bottom = diagram.height - AXIS;
     for tick in &diagram.ticks {
-        brush.text(&tick.label, pt(tick.x, bottom + AXIS / 2.0), Face::middle(Ink::Muted, 10.5));
+        brush.text(&tick.label, pt(tick.x, bottom + AXIS / 2.0), Font::middle(Ink::Muted, 10.5));
     }
 }
 
@@ -118,8 +118,8 @@ fn stretch(band: &Band, brush: &mut dyn Brush) {
 }
 
 /// Draws lines with the same look together.
-fn lines(all: &[Line], is_annotated: bool, brush: &mut dyn Brush) {
-    let look = |line: &Line| (line.chosen, line.dim, line.weight, line.hue);
+fn lines(all: &[MessageLine], is_annotated: bool, brush: &mut dyn Brush) {
+    let look = |line: &MessageLine| (line.chosen, line.dim, line.weight, line.hue);
     for group in all.chunk_by(|a, b| look(a) == look(b)) {
         let first = &group[0];
         // Without a GPU, lines of one pixel are drawn several times faster than wider ones. So only rare messages are wider.
@@ -174,7 +174,7 @@ fn arrow(from: Point, to: Point, head: Head, brush: &mut dyn Brush) {
 }
 
 /// A cross where a node sends a refusal.
-fn refusals(lines: &[Line], brush: &mut dyn Brush) {
+fn refusals(lines: &[MessageLine], brush: &mut dyn Brush) {
     for line in lines.iter().filter(|line| matches!(line.glyph, Glyph::VoteRefused | Glyph::AppendRefused)) {
         refusal(line.from, if line.dim { 0.45 } else { 1.0 }, brush);
     }
@@ -202,7 +202,7 @@ fn note(diagram: &Diagram, brush: &mut dyn Brush) {
     let at = pt(at.x.max(NAMES + 4.0), at.y.min(diagram.height - AXIS - 9.0).max(9.0));
     brush.plate(Rect::new(at.x - 4.0, at.y - 9.0, width + 8.0, 18.0), 5.0, Ink::Stage, 0.92);
     let ink = if verdict.is_negative { Ink::Alarm } else { Ink::Text };
-    brush.text(&text, at, Face { align: Align::Start, ..Face::middle(ink, 11.0) });
+    brush.text(&text, at, Font { align: Align::Start, ..Font::middle(ink, 11.0) });
 }
 
 fn sign(mark: &SignMark, brush: &mut dyn Brush) {
@@ -282,7 +282,7 @@ fn names(diagram: &Diagram, brush: &mut dyn Brush) {
     // A change of font takes longer than a text, so the bold names come last.
     for lane in &diagram.lanes {
         let Some(cluster) = lane.group else { continue };
-        let face = Face { align: Align::Start, ..Face::middle(name_ink(lane), 11.0) }.bold();
+        let face = Font { align: Align::Start, ..Font::middle(name_ink(lane), 11.0) }.bold();
         brush.text(&cluster.to_string(), pt(6.0, lane.y), face);
     }
 }
@@ -292,7 +292,7 @@ fn name_ink(lane: &Lane) -> Ink {
 }
 
 fn name(lane: &Lane, brush: &mut dyn Brush) {
-    let face = |size| Face { align: Align::End, ..Face::middle(name_ink(lane), size) };
+    let face = |size| Font { align: Align::End, ..Font::middle(name_ink(lane), size) };
     brush.text(
         &lane.name,
         pt(NAMES - 10.0, lane.y),
@@ -313,5 +313,5 @@ fn label(diagram: &Diagram, brush: &mut dyn Brush) {
     let middle = line.from.towards(line.to, 0.5);
     let x = (middle.x + 8.0).clamp(NAMES, (diagram.width - width - 8.0).max(NAMES));
     brush.plate(Rect::new(x - 4.0, middle.y - 9.0, width + 8.0, 18.0), 5.0, Ink::Stage, 0.92);
-    brush.text(text, pt(x, middle.y), Face { align: Align::Start, ..Face::middle(Ink::Text, 11.0) });
+    brush.text(text, pt(x, middle.y), Font { align: Align::Start, ..Font::middle(Ink::Text, 11.0) });
 }

@@ -18,7 +18,7 @@ use recraft_explain::managing::Managing;
 use recraft_explain::promise::Forbidden;
 use recraft_explain::waiting::Waiting;
 use recraft_i18n::NodeNames;
-use recraft_lesson::{Cue, Kind};
+use recraft_lesson::{Cue, SymbolKind};
 use recraft_protocol::keys::{Key, KeyRanges};
 use recraft_protocol::types::{ClientId, ClusterId, Epoch, Index, NodeId, NodeSet, Term};
 use recraft_sim::environment::Environment;
@@ -541,6 +541,6 @@ impl<'a> Subject<'a> {
     /// user plans always has one, because its border is moved there.
     pub(crate) fn has_key_line(&self) -> bool {
         let is_of_use = self.knows_keys && (self.has_titles() || self.shows_data);
-        (is_of_use && self.cue.shows(Kind::Keys)) || self.is_proposing_split()
+        (is_of_use && self.cue.shows(SymbolKind::Keys)) || self.is_proposing_split()
     }
 }

@@ -5,9 +5,9 @@ use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scene::color::Rgb;
 use recraft_scene::compose::still;
 use recraft_scene::geometry::Point;
-use recraft_scene::paint::{Brush, Face, Stroke, paint};
+use recraft_scene::paint::{Brush, Font, Stroke, paint};
 use recraft_scene::palette::{Ink, Theme, Tone, rgb};
-use recraft_scene::scene::{Look, Mark, Scene};
+use recraft_scene::scene::{EntryState, Mark, Scene};
 use recraft_scene::text::width;
 use recraft_scene::view::View;
 
@@ -18,7 +18,7 @@ use crate::stage::{Stage, at_beat, played, script};
 pub(crate) struct Painted {
     strokes: Vec<Stroke>,
     pub(crate) fills: Vec<Ink>,
-    pub(crate) texts: Vec<(String, Point, Face)>,
+    pub(crate) texts: Vec<(String, Point, Font)>,
 }
 
 impl Brush for Painted {
@@ -34,7 +34,7 @@ impl Brush for Painted {
     fn stroke(&mut self, stroke: Stroke) {
         self.strokes.push(stroke);
     }
-    fn text(&mut self, text: &str, at: Point, face: Face) {
+    fn text(&mut self, text: &str, at: Point, face: Font) {
         self.texts.push((text.to_owned(), at, face));
     }
 }
@@ -99,7 +99,7 @@ fn missing_entries_and_lines_to_the_leader_have_a_contrast_of_3_to_1() {
     let mut scene = still(&world, &view(WIDE));
     for mark in &mut scene.marks {
         if let Mark::Strip(strip) = mark {
-            strip.cells.retain(|cell| cell.look == Look::Missing);
+            strip.cells.retain(|cell| cell.look == EntryState::Missing);
         }
     }
     let strokes = painted(&scene, |mark| matches!(mark, Mark::Strip(_) | Mark::Link(_))).strokes;

@@ -1,6 +1,6 @@
 //! Votes are counted once, for the right candidate.
 
-use recraft_lesson::{Cue, Kind, Kinds};
+use recraft_lesson::{Cue, SymbolKind, SymbolKinds};
 use recraft_protocol::node::Role;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_scenario::library::Entry;
@@ -93,10 +93,14 @@ fn ballots_wait_until_they_are_shown_and_stay_only_in_a_question_that_names_them
         scene.marks.iter().filter(|it| matches!(it, Mark::Ballots(_) | Mark::VoteArrow(_))).count()
     };
     let picture = |shown| still_at(&challenge(), &view(STAGES[0]), &Cue { shown, ..Cue::default() });
-    let mut scene = picture(Kinds::NONE.with(Kind::Votes));
-    assert_eq!((counts(&picture(Kinds::NONE)), counts(&scene)), (0, 4), "the ballots, and three arrows");
+    let mut scene = picture(SymbolKinds::NONE.with(SymbolKind::Votes));
+    assert_eq!(
+        (counts(&picture(SymbolKinds::NONE)), counts(&scene)),
+        (0, 4),
+        "the ballots, and three arrows"
+    );
     scene.hide_answers();
-    let mut unasked = picture(Kinds::ALL);
+    let mut unasked = picture(SymbolKinds::ALL);
     unasked.hide_answers();
     assert_eq!((counts(&scene), counts(&unasked)), (4, 0));
 }
@@ -150,7 +154,7 @@ fn is_counted_once(scene: &Scene, candidate: NodeId, votes: &NodeSet) -> bool {
 
 pub(crate) fn every_step_that_shows_votes_counts_them_for_each_candidate() -> Check {
     Check::of_pictures(31, |step, scene, found| {
-        if !step.cue.shows(Kind::Votes) || step.is_question || step.view.board.is_some() {
+        if !step.cue.shows(SymbolKind::Votes) || step.is_question || step.view.board.is_some() {
             return;
         }
         let time = |node| step.world.server(node).map(|server| server.node_or_disk().at());

@@ -1,7 +1,7 @@
 //! The board: the logs as rows.
 
 use recraft_explain::node_log::NodeLog;
-use recraft_lesson::{Cue, Kind, Kinds, Shown};
+use recraft_lesson::{Cue, Shown, SymbolKind, SymbolKinds};
 use recraft_protocol::types::{ClusterId, NodeId};
 use recraft_scenario::library::Entry;
 use recraft_scene::board::{in_words, worksheet};
@@ -318,8 +318,14 @@ pub(crate) fn a_question_about_logs_has_the_term_of_each_entry() -> Check {
 fn each_kind_of_mark_waits_for_its_cue() {
     let world = played(WITH_VALUES);
     let board = Some(BoardView { captioned: Some(NodeId(1)), ..BoardView::default() });
-    let kinds = [Kind::Band, Kind::Differences, Kind::Progress, Kind::Terms, Kind::Votes];
-    let there = |shown: Kinds| {
+    let kinds = [
+        SymbolKind::Band,
+        SymbolKind::Differences,
+        SymbolKind::Progress,
+        SymbolKind::Terms,
+        SymbolKind::Votes,
+    ];
+    let there = |shown: SymbolKinds| {
         let scene = still_at(&world, &View { board, ..view(HALL) }, &Cue { shown, ..Cue::default() });
         let says = |text: &str| texts(&scene).iter().any(|words| words.text.starts_with(text));
         let own = row(&scene, 2);
@@ -337,9 +343,9 @@ fn each_kind_of_mark_waits_for_its_cue() {
         );
         marks
     };
-    assert_eq!(there(Kinds::ALL), [true; 5]);
+    assert_eq!(there(SymbolKinds::ALL), [true; 5]);
     for kind in kinds {
-        assert_eq!(there(Kinds::NONE.with(kind)), kinds.map(|other| other == kind), "{kind:?}");
+        assert_eq!(there(SymbolKinds::NONE.with(kind)), kinds.map(|other| other == kind), "{kind:?}");
     }
 }
 
@@ -523,10 +529,10 @@ fn hatched_cells(scene: &Scene) -> usize {
 #[test]
 fn the_band_comes_with_the_hatching_of_other_entries_in_it() {
     let world = played(OUTVOTED);
-    let cue = Cue { shown: Kinds::NONE.with(Kind::Entries), ..Cue::default() };
+    let cue = Cue { shown: SymbolKinds::NONE.with(SymbolKind::Entries), ..Cue::default() };
     for view in [view(HALL), View::sized(HALL.0, HALL.1)] {
         assert_eq!(hatched_cells(&still_at(&world, &view, &cue)), 0);
-        assert_eq!(hatched_cells(&still_at(&world, &view, &cue.clone().showing(Kind::Band))), 2);
+        assert_eq!(hatched_cells(&still_at(&world, &view, &cue.clone().showing(SymbolKind::Band))), 2);
     }
 }
 

@@ -1,6 +1,6 @@
 //! Harm is drawn where it happened, and nowhere else.
 
-use recraft_lesson::{Cue, Kind, Kinds, Shown};
+use recraft_lesson::{Cue, Shown, SymbolKind, SymbolKinds};
 use recraft_protocol::types::{Index, NodeId};
 use recraft_scenario::harm::{Finding, Harm, search};
 use recraft_scenario::library::Entry;
@@ -92,7 +92,7 @@ fn shows_the_overwritten_rows(mistake: &Mistake, value: &str, what: &str) {
         assert_eq!(lost(&still(before, &view), 2), [0; 0], "{what}: nothing is overwritten yet");
         // Harm stays, although the caption is about another node and another entry.
         let named = vec![Shown::Node(NodeId(3)), Shown::Index(1)];
-        let elsewhere = Cue { named, dims: true, shown: Kinds::NONE, ..Cue::default() };
+        let elsewhere = Cue { named, dims: true, shown: SymbolKinds::NONE, ..Cue::default() };
         for scene in [still(after, &view), still_at(after, &view, &elsewhere)] {
             assert_eq!((lost(&scene, 2), copies(&scene, 2)), (overwritten.clone(), kept.clone()), "{what}");
             for loss in scene.harm().filter_map(|harm| harm.loss.as_ref()) {
@@ -184,7 +184,7 @@ fn harm_is_never_folded_away_and_needs_no_log_below_the_node() {
         assert!(scene.rows().any(|row| row.cells.last().is_some_and(|cell| cell.indexes.1 > 30)));
         assert_eq!((lost(&scene, 2), copies(&scene, 2)), (vec![2], vec![1]));
         assert!(scene.board().any(|mark| matches!(mark, BoardMark::Lit { index: 2, .. })));
-        let without_logs = Cue { shown: Kinds::NONE.with(Kind::Terms), ..Cue::default() };
+        let without_logs = Cue { shown: SymbolKinds::NONE.with(SymbolKind::Terms), ..Cue::default() };
         for scene in [still(&world, &ring(size)), still_at(&world, &ring(size), &without_logs)] {
             assert_eq!(lost(&scene, 2), [2]);
             assert!(scene.words().any(|words| words.text == "the last copy"));

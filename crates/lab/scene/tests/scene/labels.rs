@@ -1,6 +1,6 @@
 //! The labels that the placer moves: those of messages, of clients and of cells.
 
-use recraft_lesson::{Cue, Kinds, Shown, Sign};
+use recraft_lesson::{Cue, Shown, Sign, SymbolKinds};
 use recraft_protocol::config::Stage as ConfigStage;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::ClusterId;
@@ -50,7 +50,8 @@ fn the_label_of_a_flying_message_does_not_come_back() {
 
 #[test]
 fn only_a_client_with_a_wrong_answer_shows_without_being_named() {
-    let scene = still_at(&played(STALE), &view(STAGES[0]), &Cue { shown: Kinds::NONE, ..Cue::default() });
+    let scene =
+        still_at(&played(STALE), &view(STAGES[0]), &Cue { shown: SymbolKinds::NONE, ..Cue::default() });
     assert_eq!(scene.clients().map(|client| client.voice).collect::<Vec<_>>(), [Voice::Wrong]);
 }
 

@@ -1,7 +1,7 @@
 //! A learner looks different from a voter, for as long as the quorum of its cluster leaves it out.
 
 use recraft_explain::words::roles::title_of;
-use recraft_lesson::{Cue, Kinds};
+use recraft_lesson::{Cue, SymbolKinds};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::scene::Scene;
@@ -57,7 +57,7 @@ fn a_learner_has_its_word_also_beside_data_and_without_other_marks() {
         View { board: Some(BoardView::default()), ..View::sized(688.0, 340.0) },
     ];
     for view in views {
-        for cue in [Cue::default(), Cue { shown: Kinds::NONE, is_sparing: true, ..Cue::default() }] {
+        for cue in [Cue::default(), Cue { shown: SymbolKinds::NONE, is_sparing: true, ..Cue::default() }] {
             let scene = still_at(&world, &view, &cue);
             let words = painted(&scene, |_| true).texts.into_iter().filter(|(text, ..)| text == "learner");
             assert_eq!(words.count(), 1, "at {}", view.width);

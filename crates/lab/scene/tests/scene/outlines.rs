@@ -1,6 +1,6 @@
 //! Each cluster has one title and a status that is true, and its outline leaves room for what is inside.
 
-use recraft_lesson::{Cue, Kind, Kinds};
+use recraft_lesson::{Cue, SymbolKind, SymbolKinds};
 use recraft_protocol::config::ConfigEntry;
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::node::Node;
@@ -172,9 +172,12 @@ fn a_story_keeps_no_room_for_what_it_never_shows() {
     let world = played(TWO_CLUSTERS);
     for size in STAGES {
         let picture = |shown, used| still_at(&world, &on_stage(size), &Cue { shown, used, ..Cue::default() });
-        let keys = Kinds::NONE.with(Kind::Keys);
-        let (bare, waiting, shown) =
-            (picture(Kinds::NONE, Kinds::NONE), picture(Kinds::NONE, keys), picture(keys, keys));
+        let keys = SymbolKinds::NONE.with(SymbolKind::Keys);
+        let (bare, waiting, shown) = (
+            picture(SymbolKinds::NONE, SymbolKinds::NONE),
+            picture(SymbolKinds::NONE, keys),
+            picture(keys, keys),
+        );
         let frames = bare.hulls().map(|hull| Rect::around(&hull.outline));
         let all = frames.reduce(|a, b| a.joined(&b)).expect("outlines");
         let inner = Rect::new(0.0, 0.0, size.0, size.1).grown(-12.0);
@@ -289,14 +292,15 @@ pub(crate) fn no_arrow_of_a_vote_crosses_a_title_or_a_status() -> Check {
 #[test]
 fn keys_and_clients_that_are_shown_in_turn_share_one_row() {
     let world = played(&format!("{TWO_CLUSTERS}\nk1 puts apple = red\nuntil everything is settled"));
-    let (keys, clients) = (Kinds::NONE.with(Kind::Keys), Kinds::NONE.with(Kind::Clients));
+    let (keys, clients) =
+        (SymbolKinds::NONE.with(SymbolKind::Keys), SymbolKinds::NONE.with(SymbolKind::Clients));
     for size in STAGES {
         let places = |shown, used| {
             let scene = still_at(&world, &on_stage(size), &Cue { shown, used, ..Cue::default() });
             scene.nodes().map(|node| node.at).collect::<Vec<_>>()
         };
-        for shown in [Kinds::NONE, keys, clients] {
-            assert_eq!(places(shown, keys.with(Kind::Clients)), places(clients, clients));
+        for shown in [SymbolKinds::NONE, keys, clients] {
+            assert_eq!(places(shown, keys.with(SymbolKind::Clients)), places(clients, clients));
         }
     }
 }

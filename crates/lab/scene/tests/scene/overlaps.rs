@@ -6,7 +6,7 @@ use recraft_lesson::Part;
 use recraft_scenario::library::Entry;
 use recraft_scene::compose::{still, still_at};
 use recraft_scene::geometry::{Point, Rect, pt};
-use recraft_scene::paint::{Face as Lettering, paint};
+use recraft_scene::paint::{Font, paint};
 use recraft_scene::scene::{Align, BoardMark, Face, Mark, Scene, YouMark};
 use recraft_scene::text::width;
 use recraft_scene::view::{BoardView, Sees, View, You};
@@ -29,7 +29,7 @@ struct Text {
     mark: usize,
 }
 
-fn area(text: &str, at: Point, face: Lettering) -> Rect {
+fn area(text: &str, at: Point, face: Font) -> Rect {
     // The estimate of wide characters is exact.
     let w = width(text, face.size) * if face.bold || text.contains(is_wide) { BOLD } else { PLAIN };
     let x = match face.align {

@@ -1,7 +1,7 @@
 //! The pictures of the six chapters on short phones have what their captions name.
 
 use recraft_i18n::t;
-use recraft_lesson::{Kind, Shown};
+use recraft_lesson::{Shown, SymbolKind};
 use recraft_scene::compose::still;
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::{NodeMark, Scene};
@@ -56,9 +56,9 @@ fn is_drawn(shown: Shown, scene: &Scene) -> bool {
         Shown::Sign(_) | Shown::Index(_) => {
             logs.any(|strip| strip.cells.iter().any(|cell| cell.is_meant_by(shown)))
         }
-        Shown::Kind(Kind::Entries) => logs.next().is_some(),
-        Shown::Kind(Kind::Votes) => scene.ballots().next().is_some(),
-        Shown::Kind(Kind::Keys) => {
+        Shown::Kind(SymbolKind::Entries) => logs.next().is_some(),
+        Shown::Kind(SymbolKind::Votes) => scene.ballots().next().is_some(),
+        Shown::Kind(SymbolKind::Keys) => {
             scene.keys().next().is_some() && scene.keys().all(|keys| !keys.things.is_empty())
         }
         _ => true,

@@ -1,6 +1,6 @@
 //! What a lesson leaves out or says more plainly than the Sandbox.
 
-use recraft_lesson::{Cue, Kind, Kinds};
+use recraft_lesson::{Cue, SymbolKind, SymbolKinds};
 use recraft_protocol::types::NodeId;
 use recraft_scene::compose::still_at;
 use recraft_scene::palette::Ink;
@@ -16,8 +16,8 @@ use crate::steps::STAGES;
 
 const WRITTEN: &str = "nodes 3\nset latency 10ms\nn1 times out\nafter 100ms\nk1 puts apple = red\n";
 
-fn lesson(kinds: &[Kind]) -> Cue {
-    let shown: Kinds = kinds.iter().copied().collect();
+fn lesson(kinds: &[SymbolKind]) -> Cue {
+    let shown: SymbolKinds = kinds.iter().copied().collect();
     Cue { shown, used: shown, is_sparing: true, ..Cue::default() }
 }
 
@@ -37,7 +37,7 @@ fn labels(scene: &Scene) -> Vec<String> {
 fn requests_for_votes_have_one_plain_label() {
     let world = played("nodes 5\nset latency 10ms\nn1 times out\nafter 5ms");
     let slow = View { slow: true, labels: Labels::Auto, ..view(STAGES[0]) };
-    assert_eq!(labels(&still_at(&world, &slow, &lesson(&[Kind::Messages]))), ["vote for me?"]);
+    assert_eq!(labels(&still_at(&world, &slow, &lesson(&[SymbolKind::Messages]))), ["vote for me?"]);
 }
 
 #[test]
@@ -45,16 +45,19 @@ fn a_request_from_another_epoch_names_its_epoch_with_its_term() {
     let text = "nodes 4\nset latency 10ms\nn1 times out\nuntil everything is settled\ncrash n4\n\
                 split c1 into n1 n2 with keys up to m | n3 n4 with keys from m\nuntil n3 is in c3\nafter 20ms\n\
                 hold everything\nrestart n4\nn4 times out\nafter 1ms";
-    let with_terms = labels(&picture(text, &lesson(&[Kind::Messages, Kind::Terms])));
+    let with_terms = labels(&picture(text, &lesson(&[SymbolKind::Messages, SymbolKind::Terms])));
     assert!(with_terms.contains(&"vote for me? epoch 0, term 2".to_owned()), "{with_terms:?}");
-    assert!(labels(&picture(text, &lesson(&[Kind::Messages]))).contains(&"vote for me?".to_owned()));
+    assert!(labels(&picture(text, &lesson(&[SymbolKind::Messages]))).contains(&"vote for me?".to_owned()));
 }
 
 #[test]
 fn a_label_names_an_entry_only_while_the_entries_are_shown() {
     let text = "nodes 2\nset latency 10ms\nn1 times out\nuntil n1 leads\nafter 5ms";
-    assert_eq!(labels(&picture(text, &lesson(&[Kind::Messages]))), ["store this"]);
-    assert_eq!(labels(&picture(text, &lesson(&[Kind::Messages, Kind::Entries]))), ["store entry 1"]);
+    assert_eq!(labels(&picture(text, &lesson(&[SymbolKind::Messages]))), ["store this"]);
+    assert_eq!(
+        labels(&picture(text, &lesson(&[SymbolKind::Messages, SymbolKind::Entries]))),
+        ["store entry 1"]
+    );
 }
 
 /// Any message can get its label: the reader only has to point at it.
@@ -64,10 +67,10 @@ pub(crate) fn no_message_of_a_lesson_speaks_of_what_is_not_shown() -> Check {
             return;
         }
         let mut unknown = vec!["×", "C_", "Resize", "pull", "tx"];
-        if !step.view.terms && !step.cue.shows(Kind::Terms) {
+        if !step.view.terms && !step.cue.shows(SymbolKind::Terms) {
             unknown.push("term");
         }
-        if !step.cue.shows(Kind::Entries) {
+        if !step.cue.shows(SymbolKind::Entries) {
             unknown.extend(["log", "entr"]);
         }
         let all = View { terms: step.view.terms, ..view(STAGES[0]) };
@@ -86,7 +89,7 @@ fn a_client_of_a_lesson_waits_without_a_clock() {
         assert_eq!(client.voice, Voice::Waits);
         client.says.last().cloned()
     };
-    assert_eq!(last_word(&lesson(&[Kind::Clients])), Some(Part::Word("waiting".into())));
+    assert_eq!(last_word(&lesson(&[SymbolKind::Clients])), Some(Part::Word("waiting".into())));
     assert_eq!(last_word(&Cue::default()), Some(Part::Word("120 ms".into())));
 }
 
@@ -100,8 +103,8 @@ fn the_key_line_of_a_lesson_has_the_letters_of_each_part() {
             .map(|keys| keys.from.clone().unwrap_or_else(|| keys.name.clone()))
             .collect()
     };
-    assert_eq!(parts("m", &lesson(&[Kind::Keys])), ["keys a–l", "keys m–z"]);
-    assert_eq!(parts("melon", &lesson(&[Kind::Keys])), ["keys", "melon"]);
+    assert_eq!(parts("m", &lesson(&[SymbolKind::Keys])), ["keys a–l", "keys m–z"]);
+    assert_eq!(parts("melon", &lesson(&[SymbolKind::Keys])), ["keys", "melon"]);
     assert_eq!(parts("m", &Cue::default()), ["keys", "m"]);
 }
 

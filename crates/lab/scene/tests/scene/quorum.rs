@@ -1,6 +1,6 @@
 //! The size of the quorum is in a picture only if its author asks for it.
 
-use recraft_lesson::{Cue, Kind, Shown};
+use recraft_lesson::{Cue, Shown, SymbolKind};
 use recraft_scenario::{lesson, parse, play};
 use recraft_scene::compose::still_at;
 use recraft_scene::scene::Scene;
@@ -31,7 +31,7 @@ fn the_quorum_is_there_from_the_caption_that_asks_for_it_to_the_next() {
                         if is_there { "quorum: 2 of 3" } else { "" },
                         "{place}: {text}"
                     );
-                    assert!(!cue.asks_for(Kind::Manager));
+                    assert!(!cue.asks_for(SymbolKind::Manager));
                 }
             }
         }
@@ -50,7 +50,7 @@ fn the_quorum_is_true_and_covers_nothing() {
         (split.clone(), "to elect: 2 of 3 and 2 of 3; to commit: 4 of 6"),
         (format!("{split}\nuntil everything is settled"), "quorum: 2 of 3; quorum: 2 of 3"),
     ];
-    let cue = Cue { named: vec![Shown::Kind(Kind::Quorum)], ..Cue::default() };
+    let cue = Cue { named: vec![Shown::Kind(SymbolKind::Quorum)], ..Cue::default() };
     let views = [
         View::sized(688.0, 340.0),
         View::sized(388.0, 280.0),
@@ -70,7 +70,7 @@ fn the_quorum_is_true_and_covers_nothing() {
 #[test]
 fn two_leaders_that_count_differently_each_say_what_they_need() {
     let start = "nodes 5\nspares n6 n7\nn1 times out\nuntil everything is settled\npartition n2 n3 n4";
-    let cue = Cue { named: vec![Shown::Kind(Kind::Quorum)], ..Cue::default() };
+    let cue = Cue { named: vec![Shown::Kind(SymbolKind::Quorum)], ..Cue::default() };
     for (change, expected) in
         [("", &["quorum: 3 of 5"][..]), ("add n6 n7 to c1", &["n1 needs 5 of 7", "n2 needs 3 of 5"])]
     {

@@ -6,7 +6,7 @@ use recraft_protocol::types::NodeId;
 use recraft_scene::geometry::Rect;
 use recraft_scene::hit::hit;
 use recraft_scene::palette::Theme;
-use recraft_scene::scene::{Face, Fare, FlightMark, Look, Scene, Strip};
+use recraft_scene::scene::{EntryState, Face, FlightMark, FlightState, Scene, Strip};
 use recraft_scene::svg::svg;
 use recraft_scene::view::{Labels, Target};
 use recraft_sim::command::Command;
@@ -43,7 +43,7 @@ fn a_crashed_node_is_crossed_out_and_its_log_is_grey() {
         strip
             .cells
             .iter()
-            .all(|cell| cell.look == Look::Missing || cell.ink == recraft_scene::palette::Ink::Down)
+            .all(|cell| cell.look == EntryState::Missing || cell.ink == recraft_scene::palette::Ink::Down)
     );
 }
 
@@ -151,7 +151,11 @@ fn a_lost_message_fades_within_400_ms_even_while_paused() {
     setup.network.loss_ppm = 1_000_000;
     let mut stage = Stage::of(setup);
     let lost = |picture: &Scene| {
-        picture.flights().filter(|flight| matches!(flight.fare, Fare::Broken(_))).cloned().collect::<Vec<_>>()
+        picture
+            .flights()
+            .filter(|flight| matches!(flight.fare, FlightState::Broken(_)))
+            .cloned()
+            .collect::<Vec<_>>()
     };
     stage.frame();
     stage.until(|world| {
@@ -165,7 +169,7 @@ fn a_lost_message_fades_within_400_ms_even_while_paused() {
         stage.frame();
     }
     let later = lost(&stage.frame());
-    assert!(later.iter().all(|flight| matches!(flight.fare, Fare::Broken(left) if left < 0.6)));
+    assert!(later.iter().all(|flight| matches!(flight.fare, FlightState::Broken(left) if left < 0.6)));
     assert_eq!(later[0].at, first[0].at, "it stays where it was lost");
     for _ in 0..12 {
         stage.frame();

@@ -1,6 +1,6 @@
 //! Every step of every lesson, story and kind of practice question, as the page shows it.
 
-use recraft_lesson::{Cue, Lesson, Says};
+use recraft_lesson::{BeatText, Cue, Lesson};
 use recraft_scenario::lesson::script;
 use recraft_scenario::library::Entry;
 use recraft_scenario::practice::question;
@@ -77,9 +77,9 @@ fn steps(name: &str, lesson: &Lesson, template: Option<&Entry>) -> Vec<Step> {
         done = script.run.play_to(&mut world, done, beat.at);
         let world = if beat.flashback().is_some() { script.world_at(place) } else { world.clone() };
         let text = match &beat.says {
-            Says::Caption { text, .. } => text.clone(),
-            Says::Question { text, choices, .. } => format!("{text} [{}]", choices.join(" | ")),
-            Says::Answer { text, because, whys } => {
+            BeatText::Caption { text, .. } => text.clone(),
+            BeatText::Question { text, choices, .. } => format!("{text} [{}]", choices.join(" | ")),
+            BeatText::Answer { text, because, whys } => {
                 format!("{text}. {} [{}]", because.as_deref().unwrap_or_default(), whys.join(" | "))
             }
         };

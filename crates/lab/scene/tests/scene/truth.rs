@@ -6,7 +6,7 @@ use recraft_protocol::node::{Node, Role};
 use recraft_scene::compose::still;
 use recraft_scene::face::CellFace;
 use recraft_scene::geometry::{Point, Rect};
-use recraft_scene::scene::{Face, Look, Mark, Scene, Strip};
+use recraft_scene::scene::{EntryState, Face, Mark, Scene, Strip};
 use recraft_scene::thing::Presence;
 use recraft_scene::view::View;
 use recraft_sim::server::Server;
@@ -67,7 +67,8 @@ pub(crate) fn a_filled_cell_is_what_its_node_knows_and_the_band_covers_all_of_th
             let node = step.world.server(strip.node).expect("it exists").node_or_disk();
             for cell in strip.cells.iter().filter(|cell| cell.term.is_some()) {
                 let (knows, band) = (cell.index <= node.commit(), strip.band.map_or(0, |(last, _)| last));
-                let is_right = knows == (cell.look == Look::Committed) && (!knows || cell.index <= band);
+                let is_right =
+                    knows == (cell.look == EntryState::Committed) && (!knows || cell.index <= band);
                 found.push((!is_right).then(|| format!("entry {} of {}", cell.index, strip.node)));
             }
         }
@@ -114,7 +115,7 @@ pub(crate) fn the_joint_phase_has_trays_that_cover_no_node() -> Check {
                 && node.election_quorum().0.len() > 1
                 && node.cluster().is_some_and(|cluster| !step.world.lineage().has_ended(cluster))
         };
-        let shows_votes = !step.is_question && step.cue.shows(recraft_lesson::Kind::Votes);
+        let shows_votes = !step.is_question && step.cue.shows(recraft_lesson::SymbolKind::Votes);
         if shows_votes
             && step.view.board.is_none()
             && scene.seams().next().is_some()

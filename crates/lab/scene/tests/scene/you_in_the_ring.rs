@@ -1,6 +1,6 @@
 //! A reader who is a node decides in the ring, if the turn is not about logs.
 
-use recraft_lesson::{Cue, Says};
+use recraft_lesson::{BeatText, Cue};
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::NodeId;
 use recraft_scenario::library::Entry;
@@ -63,7 +63,7 @@ fn game(level: &str, seed: u64) -> Vec<Step> {
         steps.push(Step {
             name: format!("{level}, seed {seed}, step {}", place + 1),
             turn: beat.you().and_then(|you| world.next_turn(you)),
-            sees: if matches!(beat.says, Says::Answer { .. }) { Sees::Answer } else { Sees::OwnNode },
+            sees: if matches!(beat.says, BeatText::Answer { .. }) { Sees::Answer } else { Sees::OwnNode },
             cue: script.cue_at(place),
             world,
         });

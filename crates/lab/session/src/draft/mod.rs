@@ -8,7 +8,7 @@ mod split;
 
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
-use recraft_scene::facts::Facts;
+use recraft_scene::facts::SceneFacts;
 use recraft_scene::proposal::Proposal;
 use recraft_sim::command::{Command, Part};
 use recraft_sim::view::ClusterView;
@@ -122,7 +122,7 @@ impl Draft {
     fn hues(&self, world: &World) -> Vec<u16> {
         let Proposal::Split(plan) = self.proposal(world) else { return Vec::new() };
         let proposal = Proposal::Split(plan.clone());
-        let facts = Facts::with(world, Some(&proposal));
+        let facts = SceneFacts::with(world, Some(&proposal));
         plan.subs.iter().map(|sub| facts.hue(sub.cluster)).collect()
     }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use recraft_lesson::{Beat, Cue, Kind, Lesson, Link, Says};
+use recraft_lesson::{Beat, BeatText, Cue, Lesson, Link, SymbolKind};
 
 use super::side_road::Fork;
 use super::{Challenges, is_question};
@@ -55,7 +55,7 @@ impl LessonCard {
     }
 
     /// The content of the shown beat. `None` at the end, and outside the script.
-    pub fn says(&self) -> Option<&Says> {
+    pub fn says(&self) -> Option<&BeatText> {
         if self.left {
             return None;
         }
@@ -67,7 +67,7 @@ impl LessonCard {
         let cue = self.cue_at(self.place);
         if self.left {
             // The reader must see what their own faults cause.
-            cue.playing().showing(Kind::Votes)
+            cue.playing().showing(SymbolKind::Votes)
         } else if self.is_between || (self.moving && self.asks()) {
             cue.playing()
         } else {
@@ -87,12 +87,12 @@ impl LessonCard {
 
     /// The possible answers, while the card shows a question or its answer.
     pub fn choices(&self) -> &[String] {
-        if !matches!(self.says(), Some(Says::Question { .. } | Says::Answer { .. })) {
+        if !matches!(self.says(), Some(BeatText::Question { .. } | BeatText::Answer { .. })) {
             return &[];
         }
         let mut beats = self.lesson.script.beats[..=self.place].iter().rev();
         let choices = beats.find_map(|beat| match &beat.says {
-            Says::Question { choices, .. } => Some(choices.as_slice()),
+            BeatText::Question { choices, .. } => Some(choices.as_slice()),
             _ => None,
         });
         choices.unwrap_or_default()
@@ -110,7 +110,7 @@ impl LessonCard {
         };
         let mut links: Vec<&Link> = Vec::new();
         for beat in shown {
-            if let Says::Caption { see, .. } = &beat.says {
+            if let BeatText::Caption { see, .. } = &beat.says {
                 for link in see {
                     if !links.contains(&link) && !matches!(link, Link::SideRoad { .. }) {
                         links.push(link);
@@ -124,13 +124,13 @@ impl LessonCard {
     /// How many questions of the lesson have choices.
     pub fn questions(&self) -> usize {
         let has_choices =
-            |beat: &&Beat| matches!(&beat.says, Says::Question { choices, .. } if !choices.is_empty());
+            |beat: &&Beat| matches!(&beat.says, BeatText::Question { choices, .. } if !choices.is_empty());
         self.lesson.script.beats.iter().filter(has_choices).count()
     }
 
     /// Whether the shown beat is a question.
     pub fn asks(&self) -> bool {
-        matches!(self.says(), Some(Says::Question { .. }))
+        matches!(self.says(), Some(BeatText::Question { .. }))
     }
 
     /// Whether the question can still be answered: the run is not playing yet.

@@ -4,7 +4,7 @@
 
 use recraft_history::Moment;
 use recraft_i18n::t;
-use recraft_lesson::Says;
+use recraft_lesson::BeatText;
 
 use crate::Session;
 
@@ -50,7 +50,7 @@ impl Session {
         let mut questions = Vec::new();
         let mut index = 0;
         for (beat, own) in player.lesson.script.beats.iter().enumerate() {
-            let Says::Question { choices, .. } = &own.says else { continue };
+            let BeatText::Question { choices, .. } = &own.says else { continue };
             if !choices.is_empty() {
                 let has_left = beat == player.reading.place && self.on_script() && self.is_past(own.at);
                 let is_behind = player.postponed.contains(&beat) && (beat < player.reading.place || has_left);

@@ -30,7 +30,7 @@ mod steps;
 use std::rc::Rc;
 
 use recraft_history::{BranchId, Moment};
-use recraft_lesson::{Beat, Cue, Lesson, Says};
+use recraft_lesson::{Beat, BeatText, Cue, Lesson};
 use recraft_protocol::table::SmallSet;
 use recraft_scenario::moves::Challenge;
 
@@ -301,5 +301,5 @@ impl Session {
 }
 
 const fn is_question(beat: &Beat) -> bool {
-    matches!(beat.says, Says::Question { .. })
+    matches!(beat.says, BeatText::Question { .. })
 }

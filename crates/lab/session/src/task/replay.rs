@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use recraft_history::{Branch, Moment};
-use recraft_lesson::{Beat, Lesson, Says, Script};
+use recraft_lesson::{Beat, BeatText, Lesson, Script};
 
 use super::Solution;
 use crate::Session;
@@ -42,7 +42,7 @@ impl Session {
                 None => {}
             }
         }
-        let says = || Says::plain(String::new());
+        let says = || BeatText::plain(String::new());
         let beats = steps.into_iter().map(|at| Beat { at, says: says() }).collect();
         let lesson = Lesson::of(Script {
             run,

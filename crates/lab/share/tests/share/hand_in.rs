@@ -4,7 +4,7 @@ use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 use recraft_share::hand_in::{
-    Answer, Bad, CODE_MAX, HandIn, MARK, NAME_MAX, Practised, SubmittedRun, Work, read,
+    Answer, CODE_MAX, HandIn, HandInError, MARK, NAME_MAX, Practised, SubmittedRun, Work, read,
 };
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::presets::Preset;
@@ -84,7 +84,7 @@ fn a_code_is_found_in_everything_that_students_send() {
 fn a_damaged_code_is_an_error_and_never_another_hand_in() {
     let code = hand_in().write().expect("a short hand-in");
     for end in MARK.len()..code.len() {
-        assert_eq!(read(&code[..end]), [Err(Bad::CutOff)], "without its end from {end}");
+        assert_eq!(read(&code[..end]), [Err(HandInError::CutOff)], "without its end from {end}");
     }
     for place in MARK.len()..code.len() {
         for letter in ["A", "x", "_", "!"] {
@@ -92,7 +92,7 @@ fn a_damaged_code_is_an_error_and_never_another_hand_in() {
             assert!(changed == code || read(&changed)[0].is_err(), "{letter} at {place}");
         }
     }
-    assert_eq!(read(&format!("{MARK}CAAAAAAAAAAAAAA")), [Err(Bad::Version(8))]);
+    assert_eq!(read(&format!("{MARK}CAAAAAAAAAAAAAA")), [Err(HandInError::Version(8))]);
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn long_names_are_cut_and_long_hand_ins_are_refused() {
     let read = read(&long.write().expect("it is short after all")).remove(0).expect("a hand-in");
     assert_eq!(read.name.chars().count(), NAME_MAX);
     let work = Work { of: "a".repeat(CODE_MAX), ..Work::default() };
-    assert_eq!(HandIn { works: vec![work], ..HandIn::default() }.write(), Err(Bad::TooLong));
+    assert_eq!(HandIn { works: vec![work], ..HandIn::default() }.write(), Err(HandInError::TooLong));
 }
 
 #[test]

@@ -9,7 +9,7 @@ use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_share::library;
 use recraft_share::origin::{Origin, hash};
 use recraft_share::text::{pack, read, unpack, write};
-use recraft_share::{BODY_MAX, Bad, Packing, Shared, TEXT_MAX};
+use recraft_share::{BODY_MAX, LinkError, Packing, Shared, TEXT_MAX};
 use recraft_sim::codec::{Unreadable, write_run};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::presets::{Preset, figure_3_parts, figure_3_script};
@@ -22,7 +22,7 @@ fn link(shared: &Shared) -> String {
     write(packing, &packed)
 }
 
-fn open(text: &str) -> Result<Shared, Bad> {
+fn open(text: &str) -> Result<Shared, LinkError> {
     let (packing, packed) = read(text)?;
     Shared::read(&unpack(packing, packed)?, &[])
 }
@@ -110,7 +110,7 @@ fn links_to_scenarios_of_earlier_libraries_still_open() {
         let (packing, packed) = read(text).expect("it is a link");
         let code = unpack(packing, packed).expect("it can be unpacked");
         assert!(Shared::needs_library(&code), "{text}");
-        assert_eq!(Shared::read(&code, &[]), Err(Bad::NoSuchStory));
+        assert_eq!(Shared::read(&code, &[]), Err(LinkError::NoSuchStory));
         let shared = Shared::read(&code, &runs).unwrap_or_else(|bad| panic!("{text}: {bad}"));
         assert_eq!(hash(&write_run(&shared.run)).to_string(), hash_then, "{text}");
         let again = shared.write().expect("it is short enough");
@@ -137,7 +137,7 @@ fn a_link_to_a_very_long_run_is_refused() {
     let mut run = Preset::Five.run(1);
     let long = "x".repeat(1_000);
     run.commands = (0..200).map(|n| put(n, "k", &long)).collect();
-    assert_eq!(shared(run, 0).write(), Err(Bad::TooLong));
+    assert_eq!(shared(run, 0).write(), Err(LinkError::TooLong));
 }
 
 #[test]
@@ -154,25 +154,28 @@ fn invalid_links_are_refused_with_a_helpful_error() {
     let text = link(&shared(figure_3_script(7), 2_500_000));
     for end in 0..text.len() {
         let bad = open(&text[..end]).expect_err("a part of a link is no link");
-        assert!(matches!(bad, Bad::CutOff | Bad::Spoilt | Bad::Damaged(_)), "{end}: {bad:?}");
+        assert!(
+            matches!(bad, LinkError::CutOff | LinkError::Spoilt | LinkError::Damaged(_)),
+            "{end}: {bad:?}"
+        );
     }
-    assert_eq!(open(""), Err(Bad::CutOff));
-    assert_eq!(open("<script>alert(1)</script>"), Err(Bad::Damaged(Unreadable::Text)));
-    assert_eq!(open("BwAB"), Err(Bad::Version(7)));
-    assert_eq!(open("AQlB"), Err(Bad::Damaged(Unreadable::Kind(9))));
-    assert_eq!(open(&"A".repeat(TEXT_MAX + 1)), Err(Bad::TooLong));
+    assert_eq!(open(""), Err(LinkError::CutOff));
+    assert_eq!(open("<script>alert(1)</script>"), Err(LinkError::Damaged(Unreadable::Text)));
+    assert_eq!(open("BwAB"), Err(LinkError::Version(7)));
+    assert_eq!(open("AQlB"), Err(LinkError::Damaged(Unreadable::Kind(9))));
+    assert_eq!(open(&"A".repeat(TEXT_MAX + 1)), Err(LinkError::TooLong));
     let bomb = pack(vec![0; 100 * BODY_MAX]);
     assert_eq!(bomb.0, Packing::Deflated);
-    assert_eq!(open(&write(Packing::Deflated, &bomb.1[..4_000])), Err(Bad::TooLong));
+    assert_eq!(open(&write(Packing::Deflated, &bomb.1[..4_000])), Err(LinkError::TooLong));
     for bad in [
-        Bad::TooLong,
-        Bad::CutOff,
-        Bad::Spoilt,
-        Bad::Damaged(Unreadable::Number),
-        Bad::Version(9),
-        Bad::Packed,
-        Bad::NoSuchStory,
-        Bad::NoLibrary,
+        LinkError::TooLong,
+        LinkError::CutOff,
+        LinkError::Spoilt,
+        LinkError::Damaged(Unreadable::Number),
+        LinkError::Version(9),
+        LinkError::Packed,
+        LinkError::NoSuchStory,
+        LinkError::NoLibrary,
     ] {
         assert!(bad.to_string().ends_with('.') && bad.to_string().matches('.').count() >= 2, "{bad}");
     }

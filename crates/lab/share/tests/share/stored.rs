@@ -4,7 +4,7 @@ use recraft_history::{History, Restoring};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId};
-use recraft_share::stored::{Bad, TEXT_MAX, read, write};
+use recraft_share::stored::{StorageError, TEXT_MAX, read, write};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::presets::Preset;
 
@@ -44,14 +44,14 @@ fn a_history_is_read_back_with_its_branches_and_its_moment() {
 fn a_damaged_text_is_an_error_and_never_another_history() {
     let text = write(&two_branches()).unwrap();
     for place in 0..text.len() {
-        assert_eq!(read(&text[..place]), Err(Bad::Damaged), "without its end from {place}");
+        assert_eq!(read(&text[..place]), Err(StorageError::Damaged), "without its end from {place}");
         for letter in ["A", "x", "é"] {
             let changed = format!("{}{letter}{}", &text[..place], &text[place + 1..]);
             assert!(changed == text || read(&changed).is_err(), "{letter} at {place}");
         }
     }
-    assert_eq!(read("CAAAAAAAAAAA"), Err(Bad::Version(8)));
-    assert_eq!(read(&"A".repeat(TEXT_MAX + 1)), Err(Bad::TooLong));
+    assert_eq!(read("CAAAAAAAAAAA"), Err(StorageError::Version(8)));
+    assert_eq!(read(&"A".repeat(TEXT_MAX + 1)), Err(StorageError::TooLong));
 }
 
 #[test]
@@ -60,5 +60,5 @@ fn a_history_with_too_many_commands_is_refused() {
     let operation = Operation::Put { key: "k".into(), value: "x".repeat(1_000).into() };
     run.commands =
         vec![TimedCommand { at_us: 1, command: Command::Request { client: ClientId(1), operation } }; 800];
-    assert_eq!(write(&History::new(run)), Err(Bad::TooLong));
+    assert_eq!(write(&History::new(run)), Err(StorageError::TooLong));
 }

@@ -16,7 +16,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::event::{Facts, Kind, Message, Node, Position, Role, Term, Vote, What};
+use crate::event::{LoggedFacts, Message, MessageKind, Node, Position, Role, Term, Vote, What};
 use crate::read::lab::entries::{are_known, entries};
 use crate::read::lab::line::parts;
 use crate::read::lab::runs::Runs;
@@ -233,8 +233,8 @@ impl Lab {
     }
 
     /// Adds the event of a line. Returns its facts, so that the caller can add more.
-    fn event<'a>(&mut self, meaning: Meaning, said: &Said<'_>, out: &'a mut Records) -> &'a mut Facts {
-        let mut facts = Facts { term: said.term, is_guessed: !said.is_known, ..Facts::default() };
+    fn event<'a>(&mut self, meaning: Meaning, said: &Said<'_>, out: &'a mut Records) -> &'a mut LoggedFacts {
+        let mut facts = LoggedFacts { term: said.term, is_guessed: !said.is_known, ..LoggedFacts::default() };
         let what = match meaning {
             Meaning::Nothing => return out.push(said.node, Found::Other(What::Noted)),
             Meaning::Stops => return out.push(said.node, Found::Other(What::Crashed)),
@@ -303,15 +303,15 @@ impl Lab {
         term: Option<Term>,
         said: &Said<'_>,
         out: &'a mut Records,
-    ) -> &'a mut Facts {
+    ) -> &'a mut LoggedFacts {
         let Some(peer) = said.peer else { return out.push(said.node, Found::Other(What::Noted)) };
         let (kind, ok, sends) = match meaning {
-            Meaning::AsksForVote => (Kind::Vote, None, true),
-            Meaning::Votes => (Kind::VoteResponse, Some(true), true),
-            Meaning::RefusesVote => (Kind::VoteResponse, Some(false), true),
-            Meaning::GetsVote => (Kind::VoteResponse, Some(true), false),
-            Meaning::GetsEntries => (Kind::Append, None, false),
-            _ => (Kind::Append, None, true),
+            Meaning::AsksForVote => (MessageKind::Vote, None, true),
+            Meaning::Votes => (MessageKind::VoteResponse, Some(true), true),
+            Meaning::RefusesVote => (MessageKind::VoteResponse, Some(false), true),
+            Meaning::GetsVote => (MessageKind::VoteResponse, Some(true), false),
+            Meaning::GetsEntries => (MessageKind::Append, None, false),
+            _ => (MessageKind::Append, None, true),
         };
         let sends = sends && !said.by_peer;
         let (from, to) = if sends { (said.node, peer) } else { (peer, said.node) };

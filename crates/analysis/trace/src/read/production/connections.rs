@@ -1,6 +1,6 @@
 //! The sentences that say how their writer gets on with another server, and the complaints.
 
-use crate::event::{Connection, Facts, Miss, Node, What};
+use crate::event::{Connection, LoggedFacts, Miss, Node, What};
 use crate::read::meaning::Meaning;
 use crate::read::production::lease::Complaint;
 use crate::read::production::nodes::Writer;
@@ -19,13 +19,13 @@ pub(super) const fn is_note(meaning: Meaning) -> bool {
 /// Adds the event of such a sentence.
 pub(super) fn note(said: &Said<'_>, text: &str, writer: Writer, peer: Option<Node>, out: &mut Records) {
     let cause = said.interpretation.cause;
-    let facts = Facts {
+    let facts = LoggedFacts {
         has_guessed_author: writer.is_guessed,
         cluster: out.cluster,
         cause: cause.map(|cause| (cause, peer)),
         connection: peer.and_then(|peer| connection(said.interpretation.meaning, peer)),
         miss: peer.and_then(|peer| miss(said, text, peer)),
-        ..Facts::default()
+        ..LoggedFacts::default()
     };
     let is_about_unknown_peer = said.interpretation.meaning.is_miss() && peer.is_none() && cause.is_none();
     if is_about_unknown_peer || is_repeated(writer.node, &facts, out) {
@@ -41,7 +41,7 @@ pub(super) fn note(said: &Said<'_>, text: &str, writer: Writer, peer: Option<Nod
 }
 
 /// Only a complaint about a member shows for how long this member is missing. Of other ones, the first is enough.
-fn is_repeated(node: Node, facts: &Facts, out: &Records) -> bool {
+fn is_repeated(node: Node, facts: &LoggedFacts, out: &Records) -> bool {
     let Some(last) = out.list.last() else { return false };
     if last.node != node || last.facts.cause != facts.cause || facts.connection.is_some() {
         return false;

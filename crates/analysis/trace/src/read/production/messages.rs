@@ -2,7 +2,7 @@
 
 use recraft_i18n::t;
 
-use crate::event::{Kind, Message, Node, Term, Vote, What};
+use crate::event::{Message, MessageKind, Node, Term, Vote, What};
 use crate::read::meaning::{Interpretation, Meaning};
 use crate::read::sentence::{Hole, Said};
 use crate::read::{Found, Records};
@@ -46,12 +46,12 @@ impl Production {
             }
             (Meaning::GetsVote | Meaning::GetsRefusal, _) => _ = out.push(me, Found::Other(What::Noted)),
             (Meaning::GetsMessage | Meaning::GetsEntries, Some(other)) => {
-                let kind = Kind::Other(t!("a message").into());
+                let kind = MessageKind::Other(t!("a message").into());
                 out.message(false, Message::new(kind, Some(other), Some(me), None));
                 return *meaning == Meaning::GetsMessage;
             }
             (Meaning::HandsOver, Some(next)) => {
-                out.message(true, Message::new(Kind::TimeoutNow, Some(me), Some(next), None));
+                out.message(true, Message::new(MessageKind::TimeoutNow, Some(me), Some(next), None));
             }
             (Meaning::TakesOver, Some(old)) => {
                 // Only the leader of the present term can ask for this.
@@ -60,7 +60,7 @@ impl Production {
                     facts.term = term;
                     facts.leader = Some(old);
                 }
-                out.message(false, Message::new(Kind::TimeoutNow, Some(old), Some(me), None));
+                out.message(false, Message::new(MessageKind::TimeoutNow, Some(old), Some(me), None));
             }
             _ => return false,
         }
@@ -80,10 +80,10 @@ pub(super) fn ignored_request(said: &Said<'_>, subject: Subject, out: &mut Recor
 /// A request for a vote, or a response (`ok`).
 fn vote(pre: bool, ok: Option<bool>, from: Node, to: Node, term: Option<Term>) -> Message {
     let kind = match (pre, ok) {
-        (false, None) => Kind::Vote,
-        (false, _) => Kind::VoteResponse,
-        (true, None) => Kind::PreVote,
-        (true, _) => Kind::PreVoteResponse,
+        (false, None) => MessageKind::Vote,
+        (false, _) => MessageKind::VoteResponse,
+        (true, None) => MessageKind::PreVote,
+        (true, _) => MessageKind::PreVoteResponse,
     };
     Message { ok, ..Message::new(kind, Some(from), Some(to), term) }
 }

@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::event::{Config, Connection, Facts, Kind, Message, NewHistory, Node, Role, Term, Vote, What};
+use crate::event::{
+    Config, Connection, LoggedFacts, Message, MessageKind, NewHistory, Node, Role, Term, Vote, What,
+};
 use crate::leadership::LATE_US;
 use crate::read::meaning::{Interpretation, Meaning};
 use crate::read::sentence::{Hole, Said, Values};
@@ -20,14 +22,14 @@ impl Production {
         let leader = named_node(values, Hole::Leader, out);
         let voted = named_node(values, Hole::Vote, out);
         let old_leader = named_node(values, Hole::OldLeader, out);
-        let mut facts = Facts {
+        let mut facts = LoggedFacts {
             term,
             last,
             cause: cause.map(|cause| (cause, peer)),
             leader,
             vote: voted.map(Vote::For),
             config: configuration(said, out),
-            ..Facts::default()
+            ..LoggedFacts::default()
         };
         let mut what = Found::Other(What::Changed);
         self.note_timeout(*meaning, me, out);
@@ -122,7 +124,7 @@ impl Production {
     }
 
     /// Keeps the term and the role of a node, because its later lines do not repeat them.
-    fn remember(&mut self, meaning: Meaning, me: Node, facts: &Facts) {
+    fn remember(&mut self, meaning: Meaning, me: Node, facts: &LoggedFacts) {
         // A Pre-Vote names a term that the node has not reached.
         if facts.term.is_some() && meaning != Meaning::PreCandidate {
             self.memory(me).term = facts.term;
@@ -151,14 +153,14 @@ impl Production {
             Meaning::Follower => memory.has_timed_out = false,
             Meaning::LosesLeader => memory.has_timed_out = true,
             Meaning::PerhapsCandidate if is_whole && is_calm_follower => {
-                out.message(false, Message::new(Kind::TimeoutNow, None, Some(me), None));
+                out.message(false, Message::new(MessageKind::TimeoutNow, None, Some(me), None));
             }
             _ => {}
         }
     }
 
     /// Adds the start of a node. Only a line with a term also says in which state the node starts.
-    fn start(&mut self, values: &Values<'_>, me: Node, mut facts: Facts, out: &mut Records) {
+    fn start(&mut self, values: &Values<'_>, me: Node, mut facts: LoggedFacts, out: &mut Records) {
         // The node has no data: it is new, or its disk is.
         let is_empty = values.number(Hole::Last) == Some(0) && facts.term.is_none_or(|term| term.term == 0);
         if self.memory(me).is_forced {
@@ -169,11 +171,11 @@ impl Production {
             facts.new_history = Some(NewHistory::Restored);
         }
         if facts.term.is_none() {
-            let facts = Facts {
+            let facts = LoggedFacts {
                 fresh: is_empty,
                 new_history: facts.new_history,
                 cluster: out.cluster,
-                ..Facts::default()
+                ..LoggedFacts::default()
             };
             *out.push(me, Found::Other(What::Restarted)) = facts;
             return;
@@ -186,7 +188,7 @@ impl Production {
 }
 
 /// Whether a node starts with what etcd's restore writes: a snapshot of term 1, with one entry for each member.
-fn is_restored(start: &Facts) -> bool {
+fn is_restored(start: &LoggedFacts) -> bool {
     let (Some(Some(config)), Some(last)) = (&start.config, start.last) else { return false };
     start.term == Some(Term::new(1)) && last.index == config.voters.len() as u64
 }
@@ -211,7 +213,7 @@ fn start_alone(me: Node, out: &mut Records) {
         }
         if record.facts.role.is_some() {
             record.what = Found::Other(What::Noted);
-            record.facts = Facts { cluster, ..Facts::default() };
+            record.facts = LoggedFacts { cluster, ..LoggedFacts::default() };
         }
     }
     let facts = out.push(me, Found::Other(What::Noted));
@@ -238,7 +240,7 @@ fn configuration(said: &Said<'_>, out: &mut Records) -> Option<Option<Arc<Config
 }
 
 /// Adds the start of a node. The library of etcd logs the configuration and the role of a new node just before.
-fn started(node: Node, is_fresh: bool, mut facts: Facts, out: &mut Records) {
+fn started(node: Node, is_fresh: bool, mut facts: LoggedFacts, out: &mut Records) {
     const START_US: u64 = 1_000_000;
     let is_near = |record: &Record, back: u32| match (record.time_us, out.time_us) {
         (Some(then), Some(now)) => then.abs_diff(now) < START_US,
@@ -254,7 +256,7 @@ fn started(node: Node, is_fresh: bool, mut facts: Facts, out: &mut Records) {
     let first = out.list.len() - back;
     let cluster = out.cluster;
     let new_history = facts.new_history.take();
-    *out.push(node, Found::Other(What::Changed)) = Facts { cluster, ..facts };
+    *out.push(node, Found::Other(What::Changed)) = LoggedFacts { cluster, ..facts };
     let record = &mut out.list[first];
     record.what = Found::Other(What::Restarted);
     record.facts.fresh = is_fresh;

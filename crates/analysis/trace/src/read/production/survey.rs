@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::event::Line;
+use crate::event::FileLine;
 use crate::read::Source;
 use crate::read::meaning::Meaning;
 use crate::read::production::calendar::Undated;
@@ -56,7 +56,7 @@ pub(in crate::read) struct Survey {
     /// The files that have the latest line first.
     reversed: BTreeSet<u32>,
     /// The times of the sentences that have only the stamp of a tool. A line of a web page can have several sentences.
-    converted_times: BTreeMap<Line, BTreeMap<String, u64>>,
+    converted_times: BTreeMap<FileLine, BTreeMap<String, u64>>,
     servers: Vec<Server>,
     reading_places: BTreeMap<u32, (u32, u64)>,
     /// For each origin, the program from each of these lines on.
@@ -109,7 +109,10 @@ impl Survey {
             && entry.is_converted
             && let Some(time_us) = entry.server_time_us
         {
-            self.converted_times.entry(Line { file, number }).or_default().insert(line.to_owned(), time_us);
+            self.converted_times
+                .entry(FileLine { file, number })
+                .or_default()
+                .insert(line.to_owned(), time_us);
         }
         said.take_if(|said| is_only_group(said));
         let time_us = match (&said, &time) {
@@ -304,7 +307,7 @@ impl Survey {
 /// Answers the questions of the reader.
 impl Survey {
     /// The program that wrote a line. `text` is the line without its JSON.
-    pub(super) fn program(&self, text: &str, line: &str, at: Line) -> ProgramId {
+    pub(super) fn program(&self, text: &str, line: &str, at: FileLine) -> ProgramId {
         let parts = self.programs.get(&origin(Envelope::around(text, line), at.file));
         let part = parts.and_then(|parts| {
             if self.is_reversed(at.file) {
@@ -323,7 +326,7 @@ impl Survey {
     }
 
     /// The time on the server's clock of a sentence that has only the stamp of a tool.
-    pub(super) fn converted_time(&self, line: &str, at: Line) -> Option<u64> {
+    pub(super) fn converted_time(&self, line: &str, at: FileLine) -> Option<u64> {
         self.converted_times.get(&at)?.get(line).copied()
     }
 

@@ -10,7 +10,7 @@ mod replication;
 
 use std::collections::BTreeMap;
 
-use crate::event::{Kind, Message, MessageId, Node, NodeSet, Term, What};
+use crate::event::{Message, MessageId, MessageKind, Node, NodeSet, Term, What};
 use crate::log::Log;
 use crate::rules::{Broken, Checker, Outcome, Rule, Step};
 use crate::trace::Trace;
@@ -175,7 +175,7 @@ impl Wire {
             if message.is_unclear {
                 self.unclear = message.from.into_iter().chain(message.to).fold(self.unclear, NodeSet::with);
             }
-            if let (Kind::Append | Kind::Snapshot, Some(to), Some(term)) =
+            if let (MessageKind::Append | MessageKind::Snapshot, Some(to), Some(term)) =
                 (&message.kind, message.to, message.term)
             {
                 self.member(to, term).is_written_to = true;
@@ -235,17 +235,18 @@ impl Checker {
             self.wire.unclear = self.wire.unclear.with(seen.from);
         }
         match (&message.kind, message.term) {
-            (Kind::Vote, Some(term)) => self.sent_vote_request(seen, term),
-            (Kind::VoteResponse, _) => self.sent_vote(seen),
-            (Kind::Append | Kind::Snapshot, Some(term)) => {
+            (MessageKind::Vote, Some(term)) => self.sent_vote_request(seen, term),
+            (MessageKind::VoteResponse, _) => self.sent_vote(seen),
+            (MessageKind::Append | MessageKind::Snapshot, Some(term)) => {
                 self.acts_as_leader(seen, term);
                 self.sent_append(seen, term);
             }
-            (Kind::AppendResponse, _) => self.sent_acknowledgement(seen),
+            (MessageKind::AppendResponse, _) => self.sent_acknowledgement(seen),
             _ => return,
         }
         // A refusal can repeat the term of the request.
-        let is_request = matches!(message.kind, Kind::Vote | Kind::Append | Kind::Snapshot);
+        let is_request =
+            matches!(message.kind, MessageKind::Vote | MessageKind::Append | MessageKind::Snapshot);
         if !is_request && message.ok != Some(true) {
             return;
         }
@@ -312,15 +313,15 @@ impl Wire {
             self.unclear = self.unclear.with(seen.to);
         }
         match (&message.kind, message.term) {
-            (Kind::Vote, Some(term)) => {
+            (MessageKind::Vote, Some(term)) => {
                 let voter = self.member(seen.to, term);
                 voter.asked_by = voter.asked_by.with(seen.from);
             }
-            (Kind::Append | Kind::Snapshot, Some(term)) => self.delivered_append(seen, term),
+            (MessageKind::Append | MessageKind::Snapshot, Some(term)) => self.delivered_append(seen, term),
             (kind, _) => {
                 let Note::Means(meanings) = std::mem::take(&mut self.notes[seen.id.0]) else { return };
                 for (term, index) in meanings {
-                    if *kind == Kind::VoteResponse {
+                    if *kind == MessageKind::VoteResponse {
                         let candidate = self.member(seen.to, term);
                         candidate.voters = candidate.voters.with(seen.from);
                         self.peers[seen.to.place()].granted = Some(seen.at);

@@ -2,7 +2,7 @@
 
 use recraft_i18n::t;
 
-use crate::event::{Entry, Kind, Message, Node, Position, Term};
+use crate::event::{Entry, Message, MessageKind, Node, Position, Term};
 use crate::rules::{Checker, Rule};
 
 use super::{Announcement, InTerm, Kept, MessageEvent, Note, Peer, Proof, Wire};
@@ -33,7 +33,7 @@ impl Wire {
         let peer = &mut self.peers[seen.to.place()];
         self.notes[seen.id.0] = Note::Delivered(Box::new(*peer));
         peer.heard = peer.heard.max(term);
-        if message.kind == Kind::Snapshot {
+        if message.kind == MessageKind::Snapshot {
             peer.snapshot = peer.snapshot.max(until);
         }
         peer.known_commit = peer.known_commit.max(peer.snapshot).max(message.commit.unwrap_or(0));
@@ -207,7 +207,7 @@ impl Checker {
         }
         let note = message.request.map(|id| std::mem::take(&mut self.wire.notes[id.0]));
         let Some(Note::Delivered(before)) = note else { return };
-        if request.kind != Kind::Append {
+        if request.kind != MessageKind::Append {
             return;
         }
         if is_refusal {

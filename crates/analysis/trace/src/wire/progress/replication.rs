@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use recraft_i18n::t;
 
-use crate::event::{Kind, Message, Node, Position, Term, What};
+use crate::event::{Message, MessageKind, Node, Position, Term, What};
 use crate::trace::Trace;
 use crate::wire::ballots::majority;
 use crate::wire::timing::elapsed_us;
@@ -37,7 +37,7 @@ struct Round<'a> {
 impl<'a> Round<'a> {
     fn of(trace: &'a Trace, response: &Message, learned: usize) -> Option<Self> {
         let request = trace.request_of(response)?;
-        if response.kind != Kind::AppendResponse || response.term > request.term {
+        if response.kind != MessageKind::AppendResponse || response.term > request.term {
             return None;
         }
         Some(Self {
@@ -113,7 +113,7 @@ struct Search<'a> {
 
 pub(super) fn stalls(trace: &Trace) -> Vec<Question> {
     let accepts_heartbeat = |response: &Message| {
-        let is_heartbeat = |request: &Message| request.kind == Kind::Append && request.count() == 0;
+        let is_heartbeat = |request: &Message| request.kind == MessageKind::Append && request.count() == 0;
         response.ok == Some(true) && trace.request_of(response).is_some_and(is_heartbeat)
     };
     let accepts_heartbeats = trace.messages().iter().any(accepts_heartbeat);
@@ -147,7 +147,9 @@ pub(super) fn stalls(trace: &Trace) -> Vec<Question> {
 
 impl<'a> Search<'a> {
     fn sent(&mut self, leader: &mut Leader<'a>, message: &Message) {
-        let (Kind::Append | Kind::Snapshot, Some(term)) = (&message.kind, message.term) else { return };
+        let (MessageKind::Append | MessageKind::Snapshot, Some(term)) = (&message.kind, message.term) else {
+            return;
+        };
         if term < leader.term {
             return;
         }
@@ -165,7 +167,7 @@ impl<'a> Search<'a> {
     fn round(&mut self, leader: &mut Leader<'a>, round: Round<'a>) {
         let link = leader.links.entry(round.follower).or_default();
         match (&round.request.kind, round.request.previous, round.ok) {
-            (Kind::Snapshot, ..) => self.snapshot(link, round),
+            (MessageKind::Snapshot, ..) => self.snapshot(link, round),
             (_, Some(previous), Some(false)) => self.refused(link, round, previous),
             (_, Some(previous), Some(true)) => {
                 self.accepted(link, round, previous);

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use recraft_i18n::t;
 
-use crate::event::{Kind, Message, Term, What};
+use crate::event::{Message, MessageKind, Term, What};
 use crate::trace::Trace;
 use crate::wire::timing::elapsed_us;
 
@@ -43,7 +43,7 @@ pub(super) fn not_restarted(trace: &Trace) -> Option<Question> {
             _ => continue,
         };
         match (&event.what, &message.kind) {
-            (What::Sent(_), Kind::AppendResponse) => {
+            (What::Sent(_), MessageKind::AppendResponse) => {
                 let Some(mut new) = accepted(trace, message, at) else { continue };
                 if let Some(old) = streak
                     && old.term == new.term
@@ -53,7 +53,7 @@ pub(super) fn not_restarted(trace: &Trace) -> Option<Question> {
                 }
                 *streak = Some(new);
             }
-            (What::Sent(_), Kind::Vote) => {
+            (What::Sent(_), MessageKind::Vote) => {
                 let Some(streak) = streak.take() else { continue };
                 let was_steady = elapsed_us(trace, streak.began, at) >= 2 * interval_us;
                 let is_early = elapsed_us(trace, streak.received, at) <= interval_us;
@@ -62,7 +62,9 @@ pub(super) fn not_restarted(trace: &Trace) -> Option<Question> {
                 }
             }
             // These start an election without a timeout, or long after it.
-            (What::Sent(_), Kind::PreVote) | (What::Received(_), Kind::TimeoutNow) => *streak = None,
+            (What::Sent(_), MessageKind::PreVote) | (What::Received(_), MessageKind::TimeoutNow) => {
+                *streak = None
+            }
             _ => {}
         }
     }
@@ -82,7 +84,7 @@ pub(super) fn not_restarted(trace: &Trace) -> Option<Question> {
 /// The streak of this one response, if it accepts an AppendEntries.
 fn accepted(trace: &Trace, response: &Message, at: usize) -> Option<Streak> {
     let request = trace.request_of(response)?;
-    if request.kind != Kind::Append || response.ok != Some(true) {
+    if request.kind != MessageKind::Append || response.ok != Some(true) {
         return None;
     }
     Some(Streak { term: request.term?, began: at, received: request.received?, answered: at })
@@ -93,7 +95,7 @@ fn accepted(trace: &Trace, response: &Message, at: usize) -> Option<Streak> {
 fn heartbeat_interval_us(trace: &Trace) -> Option<u64> {
     let mut latest = BTreeMap::new();
     let mut intervals = Vec::new();
-    for message in trace.messages().iter().filter(|message| message.kind == Kind::Append) {
+    for message in trace.messages().iter().filter(|message| message.kind == MessageKind::Append) {
         let link = (message.from, message.to, message.term);
         if message.count() > 0 {
             latest.remove(&link);

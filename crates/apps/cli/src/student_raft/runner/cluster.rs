@@ -12,7 +12,7 @@ use std::process::Stdio;
 use std::sync::mpsc::{Receiver, sync_channel};
 use std::time::{Duration, Instant};
 
-use recraft_trace::event::{Kind, Message, MessageId, Node, NodeSet, Term};
+use recraft_trace::event::{Message, MessageId, MessageKind, Node, NodeSet, Term};
 use recraft_trace::rules::broken;
 use recraft_trace::wire::{Envelope, Recorder};
 use serde_json::{Value, json};
@@ -371,7 +371,7 @@ impl Cluster {
     fn route(&mut self, id: MessageId, line: Vec<u8>) {
         let now = self.clock();
         let message = self.recorder.trace().message(id);
-        if matches!(message.kind, Kind::Vote | Kind::PreVote) {
+        if matches!(message.kind, MessageKind::Vote | MessageKind::PreVote) {
             self.first_election.get_or_insert(now);
         }
         // No partition separates a node from itself.

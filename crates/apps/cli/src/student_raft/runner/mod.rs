@@ -12,7 +12,7 @@ mod trouble;
 
 use std::time::Duration;
 
-use recraft_trace::event::{Kind, Message, Node};
+use recraft_trace::event::{Message, MessageKind, Node};
 use recraft_trace::wire::Recorder;
 
 use super::Options;
@@ -108,7 +108,7 @@ impl Runner<'_, '_> {
         }
         let (cluster, played) = self.attempt(situation)?;
 
-        self.has_elected |= cluster.messages().iter().any(|message| message.kind == Kind::Append);
+        self.has_elected |= cluster.messages().iter().any(|message| message.kind == MessageKind::Append);
         if cluster.has_served() {
             self.serves = Some(true);
         } else if situation.needs_clients && matches!(played, Err(Stop::NotReached(_))) {
@@ -209,7 +209,7 @@ fn why_no_leader(messages: &[Message]) -> &'static str {
         "no AppendEntries was recognised. A leader must send one with `term`, `prev_log_index` and `entries`"
     } else if !has(situations::is_vote_request) {
         "no node has asked for votes. A node must start an election when its timer runs out"
-    } else if !has(|message| message.kind == Kind::VoteResponse && message.ok != Some(false)) {
+    } else if !has(|message| message.kind == MessageKind::VoteResponse && message.ok != Some(false)) {
         "no node has granted a vote. Check how a node answers a request for its vote"
     } else {
         "no node has sent an AppendEntries. A leader must send one with `term`, `prev_log_index` and `entries`"

@@ -3,7 +3,7 @@
 use std::hash::{BuildHasher as _, RandomState};
 use std::time::Duration;
 
-use recraft_trace::event::{Kind, Message, Node};
+use recraft_trace::event::{Message, MessageKind, Node};
 
 use crate::student_raft::report::progress;
 
@@ -76,7 +76,7 @@ pub(super) fn play(cluster: &mut Cluster, time: Duration) -> RunResult {
         cluster.run_for(exponential(pace / 12).min(left), |_| false)?;
     }
     // Nodes that never have a leader cannot break most rules, so that would be no test.
-    let is_append = |message: &Message| message.kind == Kind::Append;
+    let is_append = |message: &Message| message.kind == MessageKind::Append;
     if !cluster.messages().iter().any(is_append) {
         cluster.connect(&NODES);
         cluster.wait_for_message("a leader sends AppendEntries", is_append)?;

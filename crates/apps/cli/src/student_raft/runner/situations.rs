@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use recraft_trace::event::{Kind, Message, MessageId, Node, Role};
+use recraft_trace::event::{Message, MessageId, MessageKind, Node, Role};
 
 use super::clients::{Access, Status};
 use super::cluster::{Action, Cluster, NODES, RunResult, Stop, name};
@@ -65,23 +65,23 @@ pub(super) const ALL: [Situation<'static>; 7] = [
 ];
 
 pub(super) const fn is_vote_request(message: &Message) -> bool {
-    matches!(message.kind, Kind::Vote | Kind::PreVote)
+    matches!(message.kind, MessageKind::Vote | MessageKind::PreVote)
 }
 
 const fn is_vote_response(message: &Message) -> bool {
-    matches!(message.kind, Kind::VoteResponse | Kind::PreVoteResponse)
+    matches!(message.kind, MessageKind::VoteResponse | MessageKind::PreVoteResponse)
 }
 
 const fn belongs_to_pre_vote(message: &Message) -> bool {
-    matches!(message.kind, Kind::PreVote | Kind::PreVoteResponse)
+    matches!(message.kind, MessageKind::PreVote | MessageKind::PreVoteResponse)
 }
 
-fn is_from(message: &Message, kind: &Kind, from: Node) -> bool {
+fn is_from(message: &Message, kind: &MessageKind, from: Node) -> bool {
     message.kind == *kind && message.from == Some(from)
 }
 
 fn has_entries(message: &Message) -> bool {
-    message.kind == Kind::Append && message.count() > 0
+    message.kind == MessageKind::Append && message.count() > 0
 }
 
 fn others(node: Node) -> [Node; 2] {
@@ -170,7 +170,7 @@ impl Cluster {
                 group.iter().all(|node| cluster.term(*node) <= message.term)
             };
             let leads = |cluster: &Self, message: &Message| {
-                group.iter().any(|node| is_from(message, &Kind::Append, *node))
+                group.iter().any(|node| is_from(message, &MessageKind::Append, *node))
                     && is_current(cluster, message)
             };
             let id = self.wait_for_messages(1, "a leader sends AppendEntries", leads)?;
@@ -202,25 +202,30 @@ impl Cluster {
         let what = format!("{} asks {} first", name(candidate), name(voter));
         let is_free = |cluster: &Self, response: &Message| {
             let term = cluster.recorder.trace().request_of(response).unwrap_or(response).term;
-            let has_asked =
-                || cluster.messages().iter().any(|own| is_from(own, &Kind::Vote, voter) && own.term == term);
+            let has_asked = || {
+                cluster
+                    .messages()
+                    .iter()
+                    .any(|own| is_from(own, &MessageKind::Vote, voter) && own.term == term)
+            };
             // With Pre-Vote, a candidate that is behind never gets further than this.
-            let is_stopped = is_from(response, &Kind::PreVoteResponse, voter) && response.ok == Some(false);
-            is_stopped || (is_from(response, &Kind::VoteResponse, voter) && !has_asked())
+            let is_stopped =
+                is_from(response, &MessageKind::PreVoteResponse, voter) && response.ok == Some(false);
+            is_stopped || (is_from(response, &MessageKind::VoteResponse, voter) && !has_asked())
         };
         self.wait_for_messages(1, &what, is_free).map(drop)
     }
 
     /// Waits until one of two nodes that are cut off starts an election, and returns it. It does not win.
     fn let_one_leave_its_term(&mut self, nodes: [Node; 2]) -> RunResult<Node> {
-        if self.wait_for_election_of(nodes[0])?.kind == Kind::Vote {
+        if self.wait_for_election_of(nodes[0])?.kind == MessageKind::Vote {
             return Ok(nodes[0]);
         }
         // With Pre-Vote, a node does not reach a later term alone.
         self.connect_only(&nodes, belongs_to_pre_vote);
         let what = format!("{} or {} starts an election", name(nodes[0]), name(nodes[1]));
         let request = self.wait_for_message(&what, |message| {
-            nodes.iter().any(|node| is_from(message, &Kind::Vote, *node))
+            nodes.iter().any(|node| is_from(message, &MessageKind::Vote, *node))
         })?;
         Ok(request.from.unwrap_or_default())
     }
@@ -270,13 +275,14 @@ fn second_candidate(cluster: &mut Cluster) -> RunResult {
     cluster.connect_holding(&[first, voter], move |message, held| {
         (message.from, message.to) == (Some(second), Some(voter)) && held == 0
     });
-    cluster
-        .wait_for_message("a follower answers a leader", |message| message.kind == Kind::AppendResponse)?;
+    cluster.wait_for_message("a follower answers a leader", |message| {
+        message.kind == MessageKind::AppendResponse
+    })?;
     cluster.wait_until(&format!("{} asks for votes", name(second)), |cluster| !cluster.held.is_empty())?;
     let held = &cluster.messages()[cluster.held[0].0];
     let state = &cluster.recorder.trace().last_state().nodes[voter.place()];
     // A second vote is a mistake only in the term of the first one.
-    if held.kind == Kind::Vote && (held.term != state.term || state.role != Some(Role::Follower)) {
+    if held.kind == MessageKind::Vote && (held.term != state.term || state.role != Some(Role::Follower)) {
         return Err(Stop::Missed);
     }
     cluster.connect(&[second, voter]);
@@ -284,14 +290,14 @@ fn second_candidate(cluster: &mut Cluster) -> RunResult {
     let what = format!("{} or {} becomes leader", name(second), name(voter));
     cluster
         .wait_for_message(&what, |message| {
-            message.kind == Kind::Append && message.to != Some(first) && message.from != Some(first)
+            message.kind == MessageKind::Append && message.to != Some(first) && message.from != Some(first)
         })
         .map(drop)
 }
 
 /// A candidate that counts a vote of an earlier term becomes leader without a majority.
 fn late_vote(cluster: &mut Cluster) -> RunResult {
-    let grants = |message: &Message| message.kind == Kind::VoteResponse && message.ok == Some(true);
+    let grants = |message: &Message| message.kind == MessageKind::VoteResponse && message.ok == Some(true);
     cluster.connect_holding(&NODES, move |message, _| grants(message));
     let vote = cluster.wait_for_messages(1, "a node grants its vote", |_, message| grants(message))?;
     let Message { to, term, .. } = cluster.messages()[vote.0];
@@ -301,8 +307,9 @@ fn late_vote(cluster: &mut Cluster) -> RunResult {
     // With Pre-Vote, a node does not reach a later term alone.
     cluster.connect_only(&NODES, belongs_to_pre_vote);
     let what = format!("{} starts the next election", name(candidate));
-    cluster
-        .wait_for_message(&what, |message| is_from(message, &Kind::Vote, candidate) && message.term > term)?;
+    cluster.wait_for_message(&what, |message| {
+        is_from(message, &MessageKind::Vote, candidate) && message.term > term
+    })?;
     cluster.keep_held(|id, _| id == vote);
     cluster.release();
     cluster.wait_for_reaction(candidate, 3)
@@ -312,7 +319,7 @@ fn late_vote(cluster: &mut Cluster) -> RunResult {
 fn late_response(cluster: &mut Cluster) -> RunResult {
     let (leader, [follower, other]) = cluster.settle()?;
     cluster.connect_holding(&[leader, follower], move |message, _| {
-        is_from(message, &Kind::AppendResponse, follower)
+        is_from(message, &MessageKind::AppendResponse, follower)
     });
     cluster.write(leader, 0);
     cluster.wait_until(&format!("{} acknowledges the entry", name(follower)), |cluster| {
@@ -322,7 +329,7 @@ fn late_response(cluster: &mut Cluster) -> RunResult {
     cluster.connect(&[]);
     cluster.write(leader, 0);
     cluster.wait_for_messages(3, "the leader sends the next entry", |_, message| {
-        is_from(message, &Kind::Append, leader)
+        is_from(message, &MessageKind::Append, leader)
     })?;
     cluster.release();
     cluster.wait_for_reaction(leader, 5)?;
@@ -338,19 +345,20 @@ fn figure_8(cluster: &mut Cluster) -> RunResult {
     let follower = cluster.let_one_leave_its_term(followers)?;
     cluster.connect_only(&[leader, follower], move |message| {
         // The leader can also learn of the later term from a refusal.
-        let is_outdated = is_from(message, &Kind::Append, leader) && message.term <= term;
+        let is_outdated = is_from(message, &MessageKind::Append, leader) && message.term <= term;
         is_vote_request(message)
             || is_vote_response(message)
             || is_outdated
-            || message.kind == Kind::AppendResponse
+            || message.kind == MessageKind::AppendResponse
     });
     let what = format!("{} is leader again", name(leader));
-    cluster
-        .wait_for_message(&what, |message| is_from(message, &Kind::Append, leader) && message.term > term)?;
+    cluster.wait_for_message(&what, |message| {
+        is_from(message, &MessageKind::Append, leader) && message.term > term
+    })?;
     cluster.connect(&[leader, follower]);
     let what = format!("{} accepts the entry", name(follower));
     cluster.wait_for_messages(2, &what, |_, message| {
-        is_from(message, &Kind::AppendResponse, follower) && message.ok == Some(true)
+        is_from(message, &MessageKind::AppendResponse, follower) && message.ok == Some(true)
     })?;
     let what = format!("{} sends its next messages", name(leader));
     cluster.wait_for_messages(6, &what, |_, message| message.from == Some(leader)).map(drop)
@@ -373,7 +381,8 @@ fn deposed_leader(cluster: &mut Cluster) -> RunResult {
     cluster.release();
     let term = cluster.term(voter);
     cluster.connect_only(&[old, voter], move |message| {
-        message.kind == Kind::AppendResponse || (is_from(message, &Kind::Append, old) && message.term < term)
+        message.kind == MessageKind::AppendResponse
+            || (is_from(message, &MessageKind::Append, old) && message.term < term)
     });
     cluster.wait_for_election_of(old)?;
     cluster.let_candidate_ask(old, voter)?;

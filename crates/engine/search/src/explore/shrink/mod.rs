@@ -21,7 +21,7 @@ mod plainer;
 use recraft_sim::command::TimedCommand;
 use recraft_sim::run::Run;
 
-use super::failure::{Failure, Kind};
+use super::failure::{Failure, FailureKind};
 use super::hunt::Goal;
 use super::{ExploredRun, Explorer, LastPhase};
 use crate::search_job::Report;
@@ -61,7 +61,7 @@ pub struct Shrunk {
 pub(super) struct Aim {
     pub(super) goal: Goal,
     /// How the run fails. `None` if the goal is a situation.
-    pub(super) kind: Option<Kind>,
+    pub(super) kind: Option<FailureKind>,
     /// The phase that follows the quiet phase on request.
     pub(super) last_phase: Option<LastPhase>,
 }
@@ -69,7 +69,10 @@ pub(super) struct Aim {
 impl Aim {
     /// Whether the aim is visible during the run, and not only after the run has settled.
     const fn shows_at_once(self) -> bool {
-        !matches!(self.kind, Some(Kind::Lost | Kind::Stuck | Kind::Late | Kind::Flood))
+        !matches!(
+            self.kind,
+            Some(FailureKind::Lost | FailureKind::Stuck | FailureKind::Late | FailureKind::Flood)
+        )
     }
 }
 
@@ -225,7 +228,7 @@ impl Shrinker<'_> {
 fn judge(run: &Run, aim: Aim, until_us: u64) -> Option<Reproduction> {
     run.setup.check().ok()?;
     let mut explorer = Explorer::replaying(run.setup.clone(), aim.goal);
-    explorer.keeps_going = matches!(aim.kind, Some(Kind::Late | Kind::Flood));
+    explorer.keeps_going = matches!(aim.kind, Some(FailureKind::Late | FailureKind::Flood));
     explorer.last_phase = aim.last_phase;
     explorer.replay(&run.commands);
     let stormy = explorer.run.commands.len();

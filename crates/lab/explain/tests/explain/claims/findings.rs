@@ -1,7 +1,7 @@
 //! Checks the answers to "why?". Each line is held against the state at its time, and against the events of the whole run.
 
 use recraft_explain::claims::{Claim, Topic};
-use recraft_explain::why::{Answer, Cause, Finding, Inquiry, Line, Question, Trigger, Verdict, Wait};
+use recraft_explain::why::{Answer, Cause, Finding, Inquiry, Question, TimedFinding, Trigger, Verdict, Wait};
 use recraft_protocol::io::Timer;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::{Leadership, Observation};
@@ -291,7 +291,7 @@ impl Evidence<'_> {
         if *verdict == Verdict::Aborted {
             return matches!(causes.first(), Some((_, Cause::VotesNo { .. } | Cause::Abort(_))));
         }
-        let is_fault = |line: &Line| {
+        let is_fault = |line: &TimedFinding| {
             matches!(
                 line.finding,
                 Finding::Attempts {
@@ -301,7 +301,8 @@ impl Evidence<'_> {
             )
         };
         // No step of the protocol gets a cluster stuck by itself.
-        let is_stuck = |line: &Line| matches!(line.finding, Finding::Phase { phase: Phase::Stuck, .. });
+        let is_stuck =
+            |line: &TimedFinding| matches!(line.finding, Finding::Phase { phase: Phase::Stuck, .. });
         let is_usual = |cause: &Cause| {
             matches!(cause, Cause::Split { .. } | Cause::Merge { .. } | Cause::NoLeader { .. })
         };
@@ -371,7 +372,7 @@ impl Evidence<'_> {
         }
     }
 
-    fn confirms_election(&self, line: &Line, winner: NodeId, witness: &Witness) -> bool {
+    fn confirms_election(&self, line: &TimedFinding, winner: NodeId, witness: &Witness) -> bool {
         let at_us = line.at_us;
         let world = witness.world;
         let won = self.end.server(winner).unwrap().node_or_disk().at();
@@ -422,7 +423,7 @@ impl Evidence<'_> {
         }
     }
 
-    fn confirms_entry(&self, line: &Line, id: LogId, witness: &Witness) -> bool {
+    fn confirms_entry(&self, line: &TimedFinding, id: LogId, witness: &Witness) -> bool {
         let leads_in =
             |leader: NodeId, at: EpochTerm| witness.leads(leader) && witness.node(leader).at() == at;
         match &line.finding {

@@ -5,7 +5,7 @@ mod ballot;
 mod exchange;
 mod tags;
 
-use recraft_lesson::{Kind, Kinds};
+use recraft_lesson::{SymbolKind, SymbolKinds};
 use recraft_protocol::types::NodeId;
 
 use super::cut::Division;
@@ -34,7 +34,7 @@ pub(super) fn picture(
     let flown = motion.let_ballot_fly(ballot::aim(decision.vote), view, dt_s);
     let mut scene = Scene::lit(subject, view, motion.seen().radius);
     // These votes are the evidence for the question, so they stay while it is open.
-    scene.cue.shown = Kinds::NONE.with(Kind::Votes);
+    scene.cue.shown = SymbolKinds::NONE.with(SymbolKind::Votes);
     let is_veiled = subject.viewpoint.is_some();
     let division = if is_veiled { None } else { Division::of(subject, motion, scene.unit) };
     hulls::hulls(subject, view, motion, division.as_ref(), &mut scene);

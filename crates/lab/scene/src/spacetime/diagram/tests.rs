@@ -17,8 +17,8 @@ fn world(us: u64, load: u32) -> (World, Lives) {
     (world, lives)
 }
 
-fn look(from_us: f64, span_us: f64) -> Look<'static> {
-    Look {
+fn look(from_us: f64, span_us: f64) -> DiagramSettings<'static> {
+    DiagramSettings {
         width: 800.0,
         height: 220.0,
         theme: Theme::Light,
@@ -55,7 +55,8 @@ fn a_crowded_diagram_omits_messages_and_counts_them() {
     let look = look(0.0, 8_000_000.0);
     let diagram = Diagram::of(&world, &lives, &look);
     assert!(diagram.lines.len() <= LINES_MAX && diagram.left_out > LINES_MAX);
-    let near = Diagram::of(&world, &lives, &Look { from_us: 7_950_000.0, span_us: 50_000.0, ..look });
+    let near =
+        Diagram::of(&world, &lives, &DiagramSettings { from_us: 7_950_000.0, span_us: 50_000.0, ..look });
     assert!(near.left_out == 0 && !near.lines.is_empty());
 }
 
@@ -65,7 +66,7 @@ fn messages_outside_the_cone_are_dimmed() {
     let middle = world.traffic().iter().nth(40).unwrap_or_else(|| panic!("there are messages"));
     let cone = Cone::of(Focus::message(middle), world.traffic());
     let selection = Some(Target::Flight(middle.id));
-    let look = Look { cone: Some(&cone), selection, ..look(0.0, 1_000_000.0) };
+    let look = DiagramSettings { cone: Some(&cone), selection, ..look(0.0, 1_000_000.0) };
     let diagram = Diagram::of(&world, &lives, &look);
     let dim = diagram.lines.iter().filter(|line| line.dim).count();
     assert!(dim > 0 && dim < diagram.lines.len(), "{dim} of {}", diagram.lines.len());
@@ -118,8 +119,8 @@ fn a_part_has_its_lanes_and_all_messages_that_cross_them() {
     assert!(left_out > 0);
 }
 
-fn annotated(annotations: Annotations) -> Look<'static> {
-    Look { annotations: Some(annotations), ..look(0.0, 1_000_000.0) }
+fn annotated(annotations: Annotations) -> DiagramSettings<'static> {
+    DiagramSettings { annotations: Some(annotations), ..look(0.0, 1_000_000.0) }
 }
 
 #[test]

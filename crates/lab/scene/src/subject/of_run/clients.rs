@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use recraft_explain::data::{Fault, Says, written};
+use recraft_explain::data::{ClientStatus, Fault, written};
 use recraft_explain::node_log::condition;
 use recraft_i18n::t;
 use recraft_lesson::{Cue, Shown};
@@ -13,14 +13,14 @@ use recraft_sim::command::Command;
 use recraft_sim::order::Order;
 use recraft_sim::placement::Clients;
 
-use crate::facts::Facts;
+use crate::facts::SceneFacts;
 use crate::scene::Part;
 use crate::subject::{AnyClient, Client, OpenRequest, Speech};
 use crate::thing::{Presence, Thing, spoken};
 
 /// The user's clients, the latest request first. Those that wait for a press come before all others, and those
 /// that are placed but have sent nothing come last.
-pub(super) fn followed<'a>(facts: &Facts<'a>, cue: &'a Cue) -> Vec<Client<'a>> {
+pub(super) fn followed<'a>(facts: &SceneFacts<'a>, cue: &'a Cue) -> Vec<Client<'a>> {
     let requests = cue.your_move.iter().flat_map(|your_move| &your_move.requests);
     let mut clients: Vec<Client<'a>> = Vec::new();
     let mut all = facts.says();
@@ -36,7 +36,7 @@ pub(super) fn followed<'a>(facts: &Facts<'a>, cue: &'a Cue) -> Vec<Client<'a>> {
 }
 
 /// A client with the request that it has not sent yet.
-fn about_to_ask<'a>(facts: &Facts, command: &'a Command) -> Option<Client<'a>> {
+fn about_to_ask<'a>(facts: &SceneFacts, command: &'a Command) -> Option<Client<'a>> {
     let (id, chosen_node, operation) = match command {
         Command::Request { client, operation } => (*client, None, operation),
         Command::RequestAt { client, node, operation } => (*client, Some(*node), operation),
@@ -56,7 +56,7 @@ fn about_to_ask<'a>(facts: &Facts, command: &'a Command) -> Option<Client<'a>> {
 }
 
 /// A single client that only says where it is placed.
-fn idle<'a>(facts: &Facts, clients: Clients, node: NodeId) -> Option<Client<'a>> {
+fn idle<'a>(facts: &SceneFacts, clients: Clients, node: NodeId) -> Option<Client<'a>> {
     let Clients::One(id) = clients else { return None };
     let parts = vec![Part::Word(t!("beside {node}", node = facts.names.of(node)))];
     Some(Client {
@@ -71,7 +71,7 @@ fn idle<'a>(facts: &Facts, clients: Clients, node: NodeId) -> Option<Client<'a>>
     })
 }
 
-pub(super) fn all<'a>(facts: &Facts<'a>) -> Vec<AnyClient<'a>> {
+pub(super) fn all<'a>(facts: &SceneFacts<'a>) -> Vec<AnyClient<'a>> {
     let any = |client: &&'a ClientView| {
         let open = client.outstanding.as_ref();
         let open_request =
@@ -85,7 +85,7 @@ pub(super) fn all<'a>(facts: &Facts<'a>) -> Vec<AnyClient<'a>> {
     facts.clients.iter().map(any).collect()
 }
 
-fn client<'a>(facts: &Facts, says: &Says<'a>, cue: &Cue) -> Client<'a> {
+fn client<'a>(facts: &SceneFacts, says: &ClientStatus<'a>, cue: &Cue) -> Client<'a> {
     let request = says.request;
     let partner = partner(facts, says);
     let is_write_done = request.operation.is_write() && request.answer.is_some();
@@ -114,7 +114,7 @@ fn client<'a>(facts: &Facts, says: &Says<'a>, cue: &Cue) -> Client<'a> {
 }
 
 /// If the user has chosen the node for a request: the node that has answered, or that the client asks now.
-fn partner(facts: &Facts, says: &Says) -> Option<NodeId> {
+fn partner(facts: &SceneFacts, says: &ClientStatus) -> Option<NodeId> {
     says.request.to?;
     if let Some(answer) = &says.request.answer {
         return Some(answer.from);
@@ -123,7 +123,7 @@ fn partner(facts: &Facts, says: &Says) -> Option<NodeId> {
     Some(client.outstanding.as_ref()?.node)
 }
 
-fn question(facts: &Facts, operation: &Operation, partner: Option<NodeId>) -> Vec<Part> {
+fn question(facts: &SceneFacts, operation: &Operation, partner: Option<NodeId>) -> Vec<Part> {
     let key = operation.key();
     let value = written(operation).map(|value| Thing::new(facts.requests, key, value, Presence::Kept));
     let key = spoken(key);
@@ -155,7 +155,7 @@ fn without_key(value: Thing) -> Part {
     Part::Thing(Thing { key: None, ..value })
 }
 
-fn response(facts: &Facts, operation: &Operation, response: &Response) -> Vec<Part> {
+fn response(facts: &SceneFacts, operation: &Operation, response: &Response) -> Vec<Part> {
     match response {
         Response::Done => vec![Part::Word("\u{2713}".to_owned())],
         Response::Value(Some(value)) | Response::Unchanged(Some(value)) => {

@@ -7,26 +7,26 @@ use recraft_explain::waiting::waiting_for;
 use recraft_protocol::config::Stage;
 use recraft_protocol::types::ClusterId;
 
-use crate::facts::{ClusterFacts, Facts};
+use crate::facts::{ClusterFacts, SceneFacts};
 use crate::proposal::Proposal;
 use crate::subject::{Cluster, Merge, MergePhase};
 use crate::view::View;
 
-pub(super) fn all(facts: &Facts, view: &View) -> Vec<Cluster> {
+pub(super) fn all(facts: &SceneFacts, view: &View) -> Vec<Cluster> {
     let present = facts.clusters.iter().map(|cluster| with_nodes(facts, cluster, view));
     let others = facts.kin.keys().filter(|id| facts.cluster(**id).is_none());
     present.chain(others.map(|id| named(facts, *id))).collect()
 }
 
 /// What is known of any cluster, even before it exists and after it has ended.
-fn named(facts: &Facts, id: ClusterId) -> Cluster {
+fn named(facts: &SceneFacts, id: ClusterId) -> Cluster {
     Cluster {
         epoch: facts.lineage.get(id).map(|record| record.epoch),
         ..Cluster::named(id, id.to_string(), facts.hue(id))
     }
 }
 
-fn with_nodes(facts: &Facts, cluster: &ClusterFacts, view: &View) -> Cluster {
+fn with_nodes(facts: &SceneFacts, cluster: &ClusterFacts, view: &View) -> Cluster {
     let id = cluster.id;
     let lasts = cluster.nodes.iter().filter_map(|node| facts.node(node)).map(|node| node.log.last().index);
     // The board has no place for captions.
@@ -43,7 +43,7 @@ fn with_nodes(facts: &Facts, cluster: &ClusterFacts, view: &View) -> Cluster {
 }
 
 /// Whether all members have entered one merged cluster, and a leader has committed an entry there. No crash undoes this.
-pub(super) fn is_merge_settled(facts: &Facts, membership: &Membership) -> bool {
+pub(super) fn is_merge_settled(facts: &SceneFacts, membership: &Membership) -> bool {
     let Some(&cluster) = membership.values().next() else { return false };
     let is_merged = facts.lineage.get(cluster).is_some_and(|record| record.parents.len() > 1);
     let mut members = membership.keys().filter_map(|id| facts.node(*id));
@@ -55,7 +55,7 @@ pub(super) fn is_merge_settled(facts: &Facts, membership: &Membership) -> bool {
 
 /// The merges that are not complete. They come from the configurations, which survive crashes. So a merge stays until there
 /// is a decision, whichever node crashes.
-pub(super) fn merges(facts: &Facts) -> Vec<Merge> {
+pub(super) fn merges(facts: &SceneFacts) -> Vec<Merge> {
     let mut merges: Vec<Merge> = Vec::new();
     // Both clusters can know of a merge. The one that is further counts.
     let mut add = |coordinator: ClusterId, other: ClusterId, phase: MergePhase| match merges

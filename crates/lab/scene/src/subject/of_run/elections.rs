@@ -9,11 +9,11 @@ use recraft_protocol::config::Stage;
 use recraft_protocol::node::Role;
 use recraft_protocol::types::NodeSet;
 
-use crate::facts::{ClusterFacts, Facts, NodeFacts, Standing};
+use crate::facts::{ClusterFacts, NodeFacts, SceneFacts, Standing};
 use crate::subject::{Election, Seeker};
 use crate::view::View;
 
-pub(super) fn all(facts: &Facts, view: &View) -> Vec<Election> {
+pub(super) fn all(facts: &SceneFacts, view: &View) -> Vec<Election> {
     // The chances on the board are a count of their own.
     if view.asks || view.board.is_some_and(|board| board.chances) {
         return Vec::new();
@@ -41,7 +41,7 @@ pub(super) fn of_candidate(node: &NodeFacts) -> Option<Election> {
 }
 
 /// The quorum that the account of a cluster counts for its leader.
-fn of_leader(facts: &Facts, cluster: &ClusterFacts) -> Option<Election> {
+fn of_leader(facts: &SceneFacts, cluster: &ClusterFacts) -> Option<Election> {
     let leader = cluster.leader?;
     Account::of(facts.world, cluster.id).claims.into_iter().find_map(|claim| {
         let (seeker, need, have) = match claim {
@@ -58,14 +58,14 @@ fn of_leader(facts: &Facts, cluster: &ClusterFacts) -> Option<Election> {
 }
 
 /// What a new leader needs in the joint phase of a split.
-fn in_split(facts: &Facts, cluster: &ClusterFacts) -> Option<Election> {
+fn in_split(facts: &SceneFacts, cluster: &ClusterFacts) -> Option<Election> {
     let joint = Joint::of(facts, cluster)?;
     let seeker = if joint.is_known { Seeker::NewLeader } else { Seeker::CandidateWithPlan };
     Some(Election { cluster: cluster.id, seeker, tallies: joint.tallies })
 }
 
 /// What a new leader needs in Raft's joint consensus, as soon as all running nodes know of it.
-fn in_joint_consensus(facts: &Facts, cluster: &ClusterFacts) -> Option<Election> {
+fn in_joint_consensus(facts: &SceneFacts, cluster: &ClusterFacts) -> Option<Election> {
     let stage = &cluster.configuration.stage;
     if !matches!(stage, Stage::Joint { .. }) {
         return None;

@@ -10,7 +10,7 @@ use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::order::Order;
 
-use crate::facts::{ClusterFacts, Facts};
+use crate::facts::{ClusterFacts, SceneFacts};
 use crate::layout::{Block, NodeGroup};
 use crate::subject::Group;
 
@@ -22,7 +22,7 @@ struct Section {
 }
 
 /// The groups of all clusters, in the order of their keys.
-pub(super) fn all<'a>(facts: &Facts, membership: &Membership) -> Vec<Group<'a>> {
+pub(super) fn all<'a>(facts: &SceneFacts, membership: &Membership) -> Vec<Group<'a>> {
     let group = |(nodes, keys): (NodeGroup, KeyRanges)| Group {
         is_future: facts.proposal.is_none() && nodes.cluster != nodes.shell,
         proposed: facts.proposal.and_then(|proposal| proposal.part(nodes.cluster)),
@@ -33,7 +33,7 @@ pub(super) fn all<'a>(facts: &Facts, membership: &Membership) -> Vec<Group<'a>> 
     sections(facts, membership).into_iter().flat_map(|section| parts(facts, section)).map(group).collect()
 }
 
-fn sections(facts: &Facts, membership: &Membership) -> Vec<Section> {
+fn sections(facts: &SceneFacts, membership: &Membership) -> Vec<Section> {
     let mut members: Table<ClusterId, NodeSet> = Table::new();
     for (node, cluster) in membership.iter() {
         members.or_default(*cluster).insert(*node);
@@ -56,7 +56,7 @@ fn sections(facts: &Facts, membership: &Membership) -> Vec<Section> {
 
 /// A cluster is one section. But until all clusters of a merge have ended, it has one for each that has.
 /// So a cluster between them keeps its place.
-fn sections_of(facts: &Facts, cluster: ClusterId, nodes: NodeSet) -> Vec<Section> {
+fn sections_of(facts: &SceneFacts, cluster: ClusterId, nodes: NodeSet) -> Vec<Section> {
     let record = facts.lineage.get(cluster);
     let parents =
         record.iter().flat_map(|record| &record.parents).filter_map(|parent| facts.lineage.get(*parent));
@@ -80,7 +80,7 @@ fn first_key(ranges: &KeyRanges) -> Option<String> {
 
 /// The split that a cluster plans. Without a leader, at least one running node must know the plan. Otherwise, the
 /// next leader forgets it.
-pub(crate) fn split_plan<'a>(facts: &Facts<'a>, cluster: &ClusterFacts<'a>) -> Option<&'a SplitPlan> {
+pub(crate) fn split_plan<'a>(facts: &SceneFacts<'a>, cluster: &ClusterFacts<'a>) -> Option<&'a SplitPlan> {
     if let Some(plan) = facts.proposal.and_then(|proposal| proposal.split_of(cluster.id)) {
         return Some(plan);
     }
@@ -96,7 +96,7 @@ pub(crate) fn split_plan<'a>(facts: &Facts<'a>, cluster: &ClusterFacts<'a>) -> O
 }
 
 /// The groups of a section, with their keys: one, or one for each subcluster of a planned split.
-fn parts(facts: &Facts, Section { cluster, nodes, keys }: Section) -> Vec<(NodeGroup, KeyRanges)> {
+fn parts(facts: &SceneFacts, Section { cluster, nodes, keys }: Section) -> Vec<(NodeGroup, KeyRanges)> {
     let Some(plan) = facts.cluster(cluster).and_then(|cluster| split_plan(facts, cluster)) else {
         return vec![(NodeGroup { cluster, blocks: blocks(facts, cluster, &nodes), shell: cluster }, keys)];
     };
@@ -112,7 +112,7 @@ fn parts(facts: &Facts, Section { cluster, nodes, keys }: Section) -> Vec<(NodeG
 }
 
 /// The blocks of a cluster. They depend only on its lineage, so no node moves when neighbours merge.
-fn blocks(facts: &Facts, cluster: ClusterId, nodes: &NodeSet) -> Vec<Block> {
+fn blocks(facts: &SceneFacts, cluster: ClusterId, nodes: &NodeSet) -> Vec<Block> {
     let origins = origins(facts, cluster);
     let of = |(origin, nodes): (&(ClusterId, NodeSet), Vec<NodeId>)| {
         let Some([old]) = facts.lineage.get(origin.0).map(|record| &record.parents[..]) else {
@@ -128,7 +128,7 @@ fn blocks(facts: &Facts, cluster: ClusterId, nodes: &NodeSet) -> Vec<Block> {
 
 /// The clusters that have merged into this one, with their members. If it did not come from a merge, this is the
 /// cluster itself.
-fn origins(facts: &Facts, cluster: ClusterId) -> Vec<(ClusterId, NodeSet)> {
+fn origins(facts: &SceneFacts, cluster: ClusterId) -> Vec<(ClusterId, NodeSet)> {
     let Some(record) = facts.lineage.get(cluster) else { return vec![(cluster, NodeSet::new())] };
     if record.parents.len() < 2 {
         return vec![(cluster, record.members.clone())];
@@ -157,7 +157,7 @@ fn dealt(nodes: &NodeSet, sets: &[NodeSet]) -> Vec<Vec<NodeId>> {
 }
 
 /// Whether the nodes of a cluster stood in a ring before it split. This is so if there was no other cluster.
-fn is_ring(facts: &Facts, cluster: ClusterId) -> bool {
+fn is_ring(facts: &SceneFacts, cluster: ClusterId) -> bool {
     let mut roots = facts.lineage.iter().filter(|record| record.parents.is_empty());
     let owns_all_keys =
         facts.lineage.get(cluster).is_some_and(|record| record.ranges == KeyRanges::everything());
@@ -165,6 +165,6 @@ fn is_ring(facts: &Facts, cluster: ClusterId) -> bool {
 }
 
 /// A block of nodes. If they stood in the ring of `everyone` before `old` split, it remembers their places.
-fn block_after_split(facts: &Facts, old: ClusterId, nodes: Vec<NodeId>, everyone: &NodeSet) -> Block {
+fn block_after_split(facts: &SceneFacts, old: ClusterId, nodes: Vec<NodeId>, everyone: &NodeSet) -> Block {
     if is_ring(facts, old) { Block::from_ring(nodes, everyone) } else { Block::of(nodes) }
 }

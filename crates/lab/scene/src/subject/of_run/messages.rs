@@ -8,7 +8,7 @@ use recraft_explain::words::messages::{carried_change, label, remark};
 use recraft_explain::words::papers::{is_reply, message_name};
 use recraft_explain::words::spoken::{self, InSight};
 use recraft_i18n::punctuation::with_brackets;
-use recraft_lesson::{Cue, Kind};
+use recraft_lesson::{Cue, SymbolKind};
 use recraft_protocol::io::{ClientReply, ClientResult};
 use recraft_protocol::keys::Key;
 use recraft_protocol::log::{Entry, Payload};
@@ -16,7 +16,7 @@ use recraft_protocol::machine::{Command, Response};
 use recraft_protocol::message::Body;
 use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, Loss};
 
-use crate::facts::Facts;
+use crate::facts::SceneFacts;
 use crate::subject::{Contents, Message, Origin, Transit};
 use crate::thing::{Presence, Thing};
 use crate::view::View;
@@ -24,7 +24,7 @@ use crate::view::View;
 /// A message carries at most this many things.
 const THINGS_MAX: usize = 3;
 
-pub(super) fn all<'a>(facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Vec<Message<'a>> {
+pub(super) fn all<'a>(facts: &'a SceneFacts<'a>, view: &View, cue: &Cue) -> Vec<Message<'a>> {
     // Scenarios drop messages to prepare a situation, so these messages are not shown.
     let is_dropped = |flight: &Flight| matches!(flight.fate, Fate::Lost { why: Loss::Dropped, .. });
     let flights = facts.flights.iter().filter(|flight| !is_dropped(flight));
@@ -35,20 +35,20 @@ pub(super) fn all<'a>(facts: &'a Facts<'a>, view: &View, cue: &Cue) -> Vec<Messa
         return flights.map(|flight| message(facts, flight)).collect();
     }
     let in_sight = |flight: &Flight| InSight {
-        terms: view.terms || cue.shows(Kind::Terms),
-        entries: view.board.is_some() || cue.shows(Kind::Entries),
+        terms: view.terms || cue.shows(SymbolKind::Terms),
+        entries: view.board.is_some() || cue.shows(SymbolKind::Entries),
         other_epoch: crosses_epochs(facts, flight),
     };
     flights.map(|flight| in_plain_words(facts, flight, in_sight(flight))).collect()
 }
 
-fn crosses_epochs(facts: &Facts, flight: &Flight) -> bool {
+fn crosses_epochs(facts: &SceneFacts, flight: &Flight) -> bool {
     let (Cargo::Message(message), Endpoint::Node(to)) = (&flight.cargo, flight.to) else { return false };
     facts.node(to).is_some_and(|receiver| receiver.at.epoch != message.at.epoch)
 }
 
 /// A request has its name, and the configuration change that it carries. A reply keeps its words, which say more than its name.
-fn as_in_papers<'a>(facts: &'a Facts<'a>, flight: &'a Flight) -> Message<'a> {
+fn as_in_papers<'a>(facts: &'a SceneFacts<'a>, flight: &'a Flight) -> Message<'a> {
     let usual = message(facts, flight);
     let Cargo::Message(sent) = &flight.cargo else { return usual };
     if is_reply(&sent.body) {
@@ -62,7 +62,7 @@ fn as_in_papers<'a>(facts: &'a Facts<'a>, flight: &'a Flight) -> Message<'a> {
     Message { is_named: true, text: Box::new(text), ..usual }
 }
 
-fn in_plain_words<'a>(facts: &'a Facts<'a>, flight: &'a Flight, in_sight: InSight) -> Message<'a> {
+fn in_plain_words<'a>(facts: &'a SceneFacts<'a>, flight: &'a Flight, in_sight: InSight) -> Message<'a> {
     Message {
         change: spoken::carried_change(&flight.cargo),
         text: Box::new(move || spoken::label(&flight.cargo, in_sight, facts.names)),
@@ -70,7 +70,7 @@ fn in_plain_words<'a>(facts: &'a Facts<'a>, flight: &'a Flight, in_sight: InSigh
     }
 }
 
-fn message<'a>(facts: &'a Facts<'a>, flight: &'a Flight) -> Message<'a> {
+fn message<'a>(facts: &'a SceneFacts<'a>, flight: &'a Flight) -> Message<'a> {
     // The time in which a message was held does not count.
     let share_at = |us: u64| (flight.travelled_us(us) as f32 / flight.way_us().max(1) as f32).clamp(0.0, 1.0);
     let (transit, share) = match flight.fate {
@@ -108,7 +108,7 @@ fn origin(cargo: &Cargo) -> Option<Origin> {
     Some(Origin { cluster: message.cluster?, term: message.at.term })
 }
 
-fn is_idle(facts: &Facts, flight: &Flight) -> bool {
+fn is_idle(facts: &SceneFacts, flight: &Flight) -> bool {
     let (Cargo::Message(message), Endpoint::Node(to)) = (&flight.cargo, flight.to) else { return false };
     match message.body {
         // A response that can commit an entry is news.
@@ -117,7 +117,7 @@ fn is_idle(facts: &Facts, flight: &Flight) -> bool {
     }
 }
 
-fn contents(facts: &Facts, cargo: &Cargo) -> Contents {
+fn contents(facts: &SceneFacts, cargo: &Cargo) -> Contents {
     let mut contents = Contents { things: things(facts, cargo), ..Contents::default() };
     if let Cargo::Message(message) = cargo
         && let Some(cluster) = message.cluster
@@ -133,7 +133,7 @@ fn contents(facts: &Facts, cargo: &Cargo) -> Contents {
 }
 
 /// The data in a message, as far as clients asked for it.
-fn things(facts: &Facts, cargo: &Cargo) -> Vec<Thing> {
+fn things(facts: &SceneFacts, cargo: &Cargo) -> Vec<Thing> {
     let is_asked = |key: &Key| facts.asked.contains(&key);
     let write = |command: &Command| {
         let key = command.operation.key();

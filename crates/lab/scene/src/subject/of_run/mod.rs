@@ -17,7 +17,7 @@ use recraft_explain::managing::Managing;
 use recraft_explain::membership::Membership;
 use recraft_explain::promise::Forbidden;
 use recraft_explain::words::quorum;
-use recraft_lesson::{Cue, Kind};
+use recraft_lesson::{Cue, SymbolKind};
 use recraft_protocol::types::NodeId;
 use recraft_sim::order::Order;
 use recraft_sim::turn::Answer;
@@ -26,7 +26,7 @@ use recraft_sim::world::World;
 use super::{Harm, Role, Subject, Turn, Viewpoint};
 use crate::board::{Board, Knowledge};
 use crate::face::CellFace;
-use crate::facts::{Facts, Standing};
+use crate::facts::{SceneFacts, Standing};
 use crate::proposal::Proposal;
 use crate::thing::{Presence, Thing};
 use crate::view::View;
@@ -37,7 +37,7 @@ pub(crate) use groups::split_plan;
 pub(crate) struct RunSource<'a> {
     world: &'a World,
     view: &'a View,
-    facts: Facts<'a>,
+    facts: SceneFacts<'a>,
     /// `None` unless the picture shows only what one node knows.
     knowledge: Option<Knowledge<'a>>,
     cue: &'a Cue,
@@ -55,7 +55,7 @@ impl<'a> RunSource<'a> {
         chosen_key: Option<&str>,
         seen: &Membership,
     ) -> Self {
-        let mut facts = Facts::with(world, proposal);
+        let mut facts = SceneFacts::with(world, proposal);
         if let Some(you) = view.you.filter(|_| view.board.is_none()) {
             facts.asked = facts.keys_for(you.node);
         }
@@ -185,15 +185,15 @@ impl<'a> RunSource<'a> {
 
 fn manager(world: &World, cue: &Cue) -> Option<Managing> {
     let managing = Managing::of(world);
-    if managing == Managing::Idle && !cue.asks_for(Kind::Manager) { None } else { Some(managing) }
+    if managing == Managing::Idle && !cue.asks_for(SymbolKind::Manager) { None } else { Some(managing) }
 }
 
-fn conflict(facts: &Facts) -> Option<[(NodeId, Thing); 2]> {
+fn conflict(facts: &SceneFacts) -> Option<[(NodeId, Thing); 2]> {
     let (key, values) = facts.torn(&facts.asked)?;
     Some(values.map(|(leader, value)| (leader, Thing::of_value(facts.requests, key, value, Presence::Kept))))
 }
 
-fn harm(facts: &Facts) -> Vec<Harm> {
+fn harm(facts: &SceneFacts) -> Vec<Harm> {
     let harm = |harmed: HarmedEntry| Harm {
         index: harmed.entry.id.index,
         face: CellFace::of(&harmed.entry, facts.requests, facts.has_only_terms),
@@ -204,7 +204,7 @@ fn harm(facts: &Facts) -> Vec<Harm> {
     facts.harmed_entries().into_iter().map(harm).collect()
 }
 
-fn viewpoint(knowledge: &Knowledge<'_>, facts: &Facts) -> Viewpoint {
+fn viewpoint(knowledge: &Knowledge<'_>, facts: &SceneFacts) -> Viewpoint {
     let turn = knowledge.turn.as_ref().and_then(|turn| {
         Some(Turn {
             message: turn.flight()?,

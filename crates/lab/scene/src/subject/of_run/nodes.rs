@@ -11,18 +11,18 @@ use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClusterId, Index, NodeId};
 
 use crate::face::CellFace;
-use crate::facts::{Facts, NodeFacts, Standing};
+use crate::facts::{NodeFacts, SceneFacts, Standing};
 use crate::short_names::ShortNames;
 use crate::subject::{Entry, Log, Node, Origin, Role};
 use crate::thing::{Presence, Thing};
 
-pub(super) fn all<'a>(facts: &'a Facts<'a>, membership: &Membership, cue: &Cue) -> Vec<Node<'a>> {
+pub(super) fn all<'a>(facts: &'a SceneFacts<'a>, membership: &Membership, cue: &Cue) -> Vec<Node<'a>> {
     let names = ShortNames::usual(facts.names);
     facts.nodes.iter().map(|one| node(facts, one, membership, &names, cue)).collect()
 }
 
 fn node<'a>(
-    facts: &'a Facts<'a>,
+    facts: &'a SceneFacts<'a>,
     node: &'a NodeFacts<'a>,
     membership: &Membership,
     names: &ShortNames,
@@ -68,7 +68,7 @@ fn node<'a>(
 }
 
 /// Whether the whole log of a node is committed, but it knows nothing of this, and has no leader that could tell it.
-fn has_forgotten_commits(facts: &Facts, node: &NodeFacts) -> bool {
+fn has_forgotten_commits(facts: &SceneFacts, node: &NodeFacts) -> bool {
     let Some(cluster) = node.cluster else { return false };
     let is_alone = matches!(node.standing, Standing::Follower { leader: None } | Standing::Candidate { .. });
     let last = node.log.last();
@@ -93,7 +93,7 @@ fn role(node: &NodeFacts) -> Role {
     }
 }
 
-fn follows(facts: &Facts, node: &NodeFacts) -> Option<NodeId> {
+fn follows(facts: &SceneFacts, node: &NodeFacts) -> Option<NodeId> {
     let Standing::Follower { leader: Some(leader) } = node.standing else { return None };
     let leader = facts.node(leader)?;
     let leads_it = leader.standing == Standing::Leader && leader.cluster == Some(node.cluster?);
@@ -102,7 +102,7 @@ fn follows(facts: &Facts, node: &NodeFacts) -> Option<NodeId> {
 
 /// The clusters whose data a node collects after a merge, each with whether the node has its data. They say nothing new if
 /// the node shows a key of each.
-fn parts(facts: &Facts, node: &NodeFacts, held: &[(&Key, Held)]) -> Vec<(ClusterId, bool)> {
+fn parts(facts: &SceneFacts, node: &NodeFacts, held: &[(&Key, Held)]) -> Vec<(ClusterId, bool)> {
     let Some(decision) = &node.disk.exchange else { return Vec::new() };
     let collects = node.parts.is_some_and(|(held, of)| held < of);
     let is_shown =
@@ -117,7 +117,7 @@ fn parts(facts: &Facts, node: &NodeFacts, held: &[(&Key, Held)]) -> Vec<(Cluster
     decision.participants.iter().map(|part| (part.cluster, has(part.cluster))).collect()
 }
 
-fn log<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Log<'a> {
+fn log<'a>(facts: &'a SceneFacts<'a>, node: &'a NodeFacts<'a>) -> Log<'a> {
     Log {
         last: node.log.last().index,
         snapshot: node.log.base().index,
@@ -126,7 +126,7 @@ fn log<'a>(facts: &'a Facts<'a>, node: &'a NodeFacts<'a>) -> Log<'a> {
     }
 }
 
-fn entry<'a>(facts: &Facts<'a>, node: &NodeFacts<'a>, index: Index) -> Option<Entry> {
+fn entry<'a>(facts: &SceneFacts<'a>, node: &NodeFacts<'a>, index: Index) -> Option<Entry> {
     let cluster = node.cluster?;
     let entry = facts.entry(node, index)?;
     let key =

@@ -12,11 +12,11 @@ use recraft_sim::turn::{Answer, Turn};
 
 use super::{elections, veil};
 use crate::board::Knowledge;
-use crate::facts::{Facts, Standing};
+use crate::facts::{SceneFacts, Standing};
 use crate::subject::{Decision, Election, Exchange, Message, Reader, Seeker, Subject, Transit, Vote};
 use crate::view::{Sees, View};
 
-pub(super) fn add_to(subject: &mut Subject, facts: &Facts, knowledge: Option<&Knowledge>, view: &View) {
+pub(super) fn add_to(subject: &mut Subject, facts: &SceneFacts, knowledge: Option<&Knowledge>, view: &View) {
     let Some(you) = view.you else { return };
     let decision = match knowledge {
         Some(knowledge) => Some(before_answer(subject, facts, knowledge, view)),
@@ -35,7 +35,7 @@ pub(super) fn add_to(subject: &mut Subject, facts: &Facts, knowledge: Option<&Kn
     subject.reader = Some(Reader { node: you.node, decision });
 }
 
-fn before_answer(subject: &mut Subject, facts: &Facts, knowledge: &Knowledge, view: &View) -> Decision {
+fn before_answer(subject: &mut Subject, facts: &SceneFacts, knowledge: &Knowledge, view: &View) -> Decision {
     let me = knowledge.me();
     let turn = knowledge.turn.as_ref();
     // A caption can tell the reader more than their node knows.
@@ -68,7 +68,7 @@ fn before_answer(subject: &mut Subject, facts: &Facts, knowledge: &Knowledge, vi
 }
 
 /// `None` if the run has gone on so far that the turn no longer explains the picture.
-fn after_answer(subject: &mut Subject, facts: &Facts, you: NodeId, view: &View) -> Option<Decision> {
+fn after_answer(subject: &mut Subject, facts: &SceneFacts, you: NodeId, view: &View) -> Option<Decision> {
     let RingTurn { sender, epoch, term, right, votes } = subject.cue.turn.clone()?;
     let me = facts.node(you)?.node.filter(|me| me.at() == EpochTerm::new(epoch, term))?;
     let election = match right {

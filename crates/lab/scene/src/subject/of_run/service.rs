@@ -4,7 +4,7 @@ use recraft_protocol::keys::{Key, KeyRanges};
 use recraft_protocol::node::Node;
 use recraft_protocol::types::ClusterId;
 
-use crate::facts::Facts;
+use crate::facts::SceneFacts;
 use crate::subject::{Group, KeyValue, Service};
 use crate::thing::{Presence, Thing};
 use crate::view::View;
@@ -12,7 +12,7 @@ use crate::view::View;
 /// At most this many keys of a group are named.
 const KEYS_MAX: usize = 8;
 
-pub(super) fn add_to<'a>(groups: &mut [Group<'a>], facts: &'a Facts<'a>, view: &View) {
+pub(super) fn add_to<'a>(groups: &mut [Group<'a>], facts: &'a SceneFacts<'a>, view: &View) {
     for group in groups {
         let cluster = group.nodes.shell;
         let is_served = group.proposed.is_none() && is_served(facts, cluster, view);
@@ -25,7 +25,7 @@ pub(super) fn add_to<'a>(groups: &mut [Group<'a>], facts: &'a Facts<'a>, view: &
 }
 
 /// Whether a cluster answers the requests for its keys.
-fn is_served(facts: &Facts, cluster: ClusterId, view: &View) -> bool {
+fn is_served(facts: &SceneFacts, cluster: ClusterId, view: &View) -> bool {
     let Some(cluster) = facts.cluster(cluster) else { return false };
     // In a question, the reader must find out whether it has a leader with a quorum.
     let can_commit = view.asks || cluster.leader.is_some_and(|leader| facts.can_commit(leader));
@@ -33,7 +33,7 @@ fn is_served(facts: &Facts, cluster: ClusterId, view: &View) -> bool {
 }
 
 /// A cluster that no node has entered has the data of the one in which its nodes still are.
-fn owner_of_data(facts: &Facts, group: &Group) -> ClusterId {
+fn owner_of_data(facts: &SceneFacts, group: &Group) -> ClusterId {
     let own = group.nodes.shell;
     if facts.cluster(own).is_some() {
         return own;
@@ -42,7 +42,7 @@ fn owner_of_data(facts: &Facts, group: &Group) -> ClusterId {
 }
 
 /// Adds the keys in these ranges, as the best informed node of a cluster has them.
-fn add_values<'a>(service: &mut Service<'a>, facts: &Facts<'a>, cluster: ClusterId, ranges: &KeyRanges) {
+fn add_values<'a>(service: &mut Service<'a>, facts: &SceneFacts<'a>, cluster: ClusterId, ranges: &KeyRanges) {
     if facts.asked.is_empty() {
         return;
     }

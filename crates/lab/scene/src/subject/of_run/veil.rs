@@ -6,12 +6,12 @@ use recraft_protocol::config::Stage;
 use recraft_protocol::node as protocol;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 
-use crate::facts::Facts;
+use crate::facts::SceneFacts;
 use crate::subject::{Merge, MergePhase, Node, Role, Subject};
 use crate::thing::Thing;
 
 /// Moves each node into the cluster in which the reader's node believes it to be.
-pub(super) fn apply_belief(membership: &mut Membership, facts: &Facts, me: &protocol::Node) {
+pub(super) fn apply_belief(membership: &mut Membership, facts: &SceneFacts, me: &protocol::Node) {
     for node in &facts.nodes {
         if let Some(cluster) = known_cluster(me, node.id) {
             membership.insert(node.id, cluster);
@@ -20,7 +20,7 @@ pub(super) fn apply_belief(membership: &mut Membership, facts: &Facts, me: &prot
 }
 
 /// The nodes in `told` stay as they are.
-pub(super) fn draw_over(subject: &mut Subject, facts: &Facts, me: &protocol::Node, told: &NodeSet) {
+pub(super) fn draw_over(subject: &mut Subject, facts: &SceneFacts, me: &protocol::Node, told: &NodeSet) {
     for node in &mut subject.nodes {
         if node.id != me.id() && !told.contains(node.id) {
             *node = as_known(node, facts);
@@ -48,7 +48,7 @@ pub(super) fn show_as_candidate(subject: &mut Subject, candidate: NodeId) {
 
 /// Another node looks like a plain member of the cluster around it. It keeps the saved data of this cluster:
 /// an empty node would seem to have lost it. And it stays down, or it would seem to have restarted. Neither decides an answer.
-fn as_known<'a>(node: &Node, facts: &Facts) -> Node<'a> {
+fn as_known<'a>(node: &Node, facts: &SceneFacts) -> Node<'a> {
     let unknown = Node::named(node.id, node.name.clone());
     let Some(cluster) = node.member_of else { return Node { role: Role::Spare, ..unknown } };
     let mut things = Vec::new();
