@@ -141,7 +141,7 @@ mod tests {
     #[test]
     fn an_unknown_crate_is_refused_with_the_known_ones() {
         let said = soak("sim simulator").parts().unwrap_err().to_string();
-        assert!(said.contains("“simulator”") && said.contains("share, sim, soak"), "{said}");
+        assert!(said.contains("“simulator”") && said.contains("share, sim, slide"), "{said}");
     }
 
     #[test]

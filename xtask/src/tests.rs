@@ -4,6 +4,8 @@
 //! that runs.
 
 mod commands;
+mod groups;
+mod paths;
 mod protocol_crate;
 mod tidy;
 mod workspace;

@@ -77,7 +77,7 @@ fn contains_name(line: &str, word: &str) -> bool {
 }
 
 /// Fails with a list of all places that break a rule.
-fn expect_none(rule: &str, places: &[String]) {
+pub(super) fn expect_none(rule: &str, places: &[String]) {
     assert!(places.is_empty(), "{rule}\n  {}", places.join("\n  "));
 }
 
@@ -216,61 +216,6 @@ fn the_protocol_core_depends_only_on_serde() {
     let found = dependencies_of("recraft-protocol");
     let more: Vec<_> = found.difference(&allowed).cloned().collect();
     expect_none("The core sees inputs and gives outputs: it depends on serde and nothing else.", &more);
-}
-
-#[test]
-fn lower_layers_do_not_depend_on_higher_layers() {
-    let forbidden = [
-        ("recraft-protocol", ["recraft-sim", "recraft-explain", "yew"].as_slice()),
-        (
-            "recraft-sim",
-            ["recraft-history", "recraft-search", "recraft-explain", "yew", "web-sys"].as_slice(),
-        ),
-        ("recraft-history", ["recraft-search", "recraft-explain", "yew", "web-sys"].as_slice()),
-        ("recraft-explain", ["recraft-search", "recraft-scene", "yew", "web-sys"].as_slice()),
-        ("recraft-scene", ["recraft-search", "yew", "web-sys", "js-sys"].as_slice()),
-        ("recraft-scenario", ["recraft-experiment", "recraft-scene", "yew", "web-sys"].as_slice()),
-        ("recraft-experiment", ["recraft-worker", "yew", "web-sys"].as_slice()),
-    ];
-    let mut places = Vec::new();
-    for (package, above) in forbidden {
-        let found = dependencies_of(package);
-        places.extend(
-            above.iter().filter(|name| found.contains(**name)).map(|name| format!("{package} uses {name}")),
-        );
-    }
-    expect_none(
-        "The page uses the session, the scene, the simulator and the protocol, never the other way round.",
-        &places,
-    );
-}
-
-/// The crates in the first table of the map, from the top. A row begins like this: ``| `crates/engine/sim` |``.
-fn crates_of_the_map() -> Vec<String> {
-    let text = fs::read_to_string(root().join("ARCHITECTURE.md")).unwrap();
-    let table = text.lines().skip_while(|line| !line.starts_with("| Crate |"));
-    let rows = table.take_while(|line| line.starts_with('|'));
-    let folders = rows.filter_map(|row| row.strip_prefix("| `crates/")?.split('`').next());
-    let package = |folder: &str| {
-        if folder.contains("recraft") { folder.to_owned() } else { format!("recraft-{folder}") }
-    };
-    folders.map(package).collect()
-}
-
-#[test]
-fn each_crate_uses_only_crates_that_stand_above_it_in_the_map() {
-    let crates = crates_of_the_map();
-    assert!(crates.len() > 10, "the table of crates was not found in ARCHITECTURE.md");
-    let mut places = Vec::new();
-    for (row, package) in crates.iter().enumerate() {
-        let above = &crates[..row];
-        for used in dependencies_of(package) {
-            if used.contains("recraft") && !above.contains(&used) {
-                places.push(format!("{package} uses {used}"));
-            }
-        }
-    }
-    expect_none("Move the shared part down, or correct the table in ARCHITECTURE.md.", &places);
 }
 
 #[test]
