@@ -19,7 +19,7 @@ const BACK = "#lesson-back";
 const TARGET = ".target";
 /** @type {Record<string, string>} */
 const BUTTONS_OF_KEYS = { n: NEXT, r: NEXT, enter: NEXT, pagedown: NEXT, b: BACK, pageup: BACK };
-/** A press on the main button so soon after it has appeared was meant for Start or Skip. See src/input/resolve.rs. */
+/** A press on the main button so soon after it has appeared was meant for Start or Skip. See crates/lab/session/src/input/resolve.rs. */
 const REACTION_MS = 500;
 const GLIDE_MS = 500;
 

@@ -1,7 +1,7 @@
 # Publishes each push to main or master after all tests have passed: the lab and its book on GitHub Pages, and the packages as the release
 # "Latest build". It needs one setting of the repository: Pages, Source, "GitHub Actions".
 #
-# A tag gets a release of its own, and a tag such as v1.2.0 is also published on npm: see CONTRIBUTING.md.
+# A tag gets a release of its own, and a tag such as v1.2.0 is also published on npm: see .github/PUBLISHING.md.
 name: Publish
 
 on:

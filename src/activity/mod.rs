@@ -10,6 +10,12 @@
 //! place and answers. This needs almost no memory, so no run has to go for another one. The way back opens the texts of a
 //! lesson again, and plays the run on top of them. A change of the language does the same. The price is time: a long run
 //! comes back over several frames.
+//!
+//! # Add an activity
+//!
+//! Add it to [`Activity`] and [`Opening`]. The compiler makes you define how it is started, restored, stored, shared
+//! and scored. Open it with `Page::open`. Add it to `WAYS` in `src/activity/tests.rs` to test it against every other
+//! activity.
 
 mod arrival;
 mod open;

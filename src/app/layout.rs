@@ -1,4 +1,9 @@
 //! The layout of the page: which components it has, and where.
+//!
+//! # Add a style
+//!
+//! Name the mode that it applies to instead of negating the others. `App::root` sets the classes `standalone`,
+//! `embedded`, `whole-page`, `in-frame` and `presenting`.
 
 mod embedded;
 mod lecture;

@@ -1,4 +1,12 @@
 //! Tests the session together with what the features show of it.
+//!
+//! # Add a test of the page
+//!
+//! Test a button's effect in this folder, where `Lab` opens the whole page, presses keys and buttons, and types into
+//! fields. Put tests of a view's content at the end of its `model.rs`. Both kinds run without a browser:
+//! `cargo test -p recraft-lab NAME`. For a slow test, use `cargo xtask test native --name NAME`.
+//!
+//! Tests that need a browser are in `crates/tools/e2e/tests/stories`.
 
 mod actions;
 mod aids;

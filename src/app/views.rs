@@ -1,6 +1,6 @@
 //! The views that are computed from the run: their content, and who draws it. Only the content of the open ones is created.
 //!
-//! CONTRIBUTING.md says how to add a view.
+//! `src/features/mod.rs` says how to add a view.
 
 use std::rc::Rc;
 

@@ -1,5 +1,19 @@
 //! The features of the page, one folder (or file) each: `model` has its values, which are tested natively,
 //! and `view` draws them. Features know the session and the messages, but not the application.
+//!
+//! # Add a view
+//!
+//! Add a folder here, using `data` as an example: `model.rs` computes values from the session, and `view.rs` renders
+//! them. Then add:
+//!
+//! - a `Tab` with an unused link number to `src/msg/places.rs`, and its place: a `Section` of the side column (also in
+//!   `Section::ALL`) or a `Level` of the timeline;
+//! - its content to `View` in `src/app/views.rs`;
+//! - its section to a tab in `src/app/column.rs`, or its level to `src/app/timeline.rs` and
+//!   `src/features/timeline/frame.rs`;
+//! - its name to `VIEWS` (`crates/lab/lesson/src/lib.rs`) and `docs/scenario.md` for captions, and to `page.show`
+//!   (`crates/tools/e2e/src/lab.rs`) for browser tests;
+//! - its styles to `styles/views.css`.
 
 pub mod charts;
 pub mod checks;

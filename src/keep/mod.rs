@@ -10,6 +10,12 @@
 //! | [`TypedText`] | the tab, and the person gets a copy | both stay: each tab shows its own, and can bring the other one back |
 //!
 //! The storage can be full or forbidden. Then everything works until the next reload, and the page warns once.
+//!
+//! # Keep something across a reload
+//!
+//! Declare it with a suitable kind in `things.rs`, and add a test to `src/app/tests/keeping.rs`. If you change a
+//! storage format, keep the old one readable: `crates/tools/e2e/tests/stories/earlier_storage.rs` opens data from
+//! earlier releases.
 
 mod merged;
 mod of_tab;

@@ -1,4 +1,10 @@
 //! The messages of single features.
+//!
+//! # Add a button that changes only the page
+//!
+//! Have it send one of its feature's messages. Put it beside the thing that it acts on, for example in the side column
+//! (`src/app/column.rs`), or on **Teach** (`src/features/teachers/page.rs`). Also add it to the search
+//! (`src/app/search.rs`). List any shortcut in `src/app/keys.rs` and `src/features/help.rs`.
 
 use recraft_experiment::Quantity;
 use recraft_experiment::export::Format;

@@ -1,5 +1,10 @@
 //! `cargo xtask book`: builds the book in `docs/` together with the lab. It also runs every scenario in the
 //! book, and checks every link.
+//!
+//! # Change a page of the manual
+//!
+//! Give each figure an `expect` that verifies what the text claims about the moment shown. Do not repeat what is on
+//! screen, and keep details for maintainers in the crates. When you remove a page, add a redirect to `docs/book.toml`.
 
 use std::collections::BTreeSet;
 use std::env;

@@ -2,7 +2,7 @@
 //! calls it a *slide*.
 //!
 //! One lecture is open: the user's own, a ready one, or one from a link. Its text is the only thing that the user changes.
-//! `src/app/lecture.rs` opens its items, and `src/input/lecture.rs` takes the steps inside an item.
+//! `src/app/lecture.rs` opens its items, and `crates/lab/session/src/input/lecture.rs` takes the steps inside an item.
 //!
 //! | File | Job |
 //! | --- | --- |

@@ -119,10 +119,10 @@ fn with_matrix(command: &str, matrix: &Yaml) -> Vec<String> {
 
 #[test]
 fn the_documentation_names_valid_commands() {
-    let pages = ["README.md", "CONTRIBUTING.md", "ARCHITECTURE.md"].map(|page| project::root().join(page));
     let mut checked = 0;
-    for file in pages.into_iter().chain(files("docs", ".md")) {
-        for command in commands(&fs::read_to_string(&file).unwrap()) {
+    // The recipes for common changes are in the opening comments of modules.
+    for file in project::sources(&["*.md", "*.rs", ":!xtask/*.rs"]).unwrap() {
+        for command in commands(&fs::read_to_string(project::root().join(&file)).unwrap()) {
             assert_is_valid(&command, &project::shown(&file));
             checked += 1;
         }

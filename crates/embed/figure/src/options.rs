@@ -2,7 +2,7 @@
 //!
 //! The examples in `tests/options/examples.json` test all three readers. In each, `info` is the text after the fence.
 //! A figure gets its `attributes`, in which `true` is a flag without a value. `unknown` lists the options that do not
-//! exist. With neither, the block stays text.
+//! exist. With neither, the block stays text. To add an option, change all three readers and add an example.
 
 use recraft_scenario::most_similar;
 

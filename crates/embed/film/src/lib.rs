@@ -16,6 +16,15 @@
 //! | [`page`] | the first captions of a story on the lab's own page, while its program loads |
 //!
 //! The pictures come from the same code as those of the page, in [`recraft_scene`].
+//!
+//! # Terms
+//!
+//! | Term | Meaning |
+//! | --- | --- |
+//! | film | the pre-drawn pictures of a live figure, which play without the simulator |
+//! | animation | an animated SVG from **Share** or `recraft render --animate` |
+//! | strip | several moments side by side, from `recraft render --film` |
+//! | replay | a solution or attempt that the lab plays again |
 
 mod address;
 mod element;

@@ -1,4 +1,9 @@
 //! The first captions of a story, as a film for the lab's own page. `assets/story-film.js` plays it while the program loads.
+//!
+//! # Change a story's header or card
+//!
+//! When you change them in the page, also update `assets/story-film-view.js`, which shows the same elements while the
+//! simulator is loading. `cargo xtask test e2e --release --name before_the_program` compares the two versions.
 
 use recraft_lesson::{Beat, BeatText, Spot};
 use recraft_scenario::lesson::pages_before;

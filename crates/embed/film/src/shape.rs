@@ -1,5 +1,10 @@
 //! The sizes of a figure, in CSS pixels. The card below the stage is as high as its longest caption needs, and the stage gets
 //! the rest. `assets/element/film-styles.js` lays out the card with the same numbers.
+//!
+//! # Change a figure's card
+//!
+//! Films show the same caption card as the embedded lab, so update `assets/element/film-styles.js` and this file along
+//! with the style sheets. The `films::` browser tests compare the pixels.
 
 use recraft_lesson::Spot;
 use recraft_scene::text::wrap;

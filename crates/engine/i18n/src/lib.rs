@@ -41,6 +41,11 @@
 //! There are no genders, no cases and no date formats, because the texts do not need them. Numbers must be
 //! formatted before. The names of nodes and clusters, and the words of the scenario language, are the same in
 //! all languages.
+//!
+//! # Add a text
+//!
+//! Wrap it in `t!("…")` and run `cargo xtask words`. Translating is optional (see `locales/README.md`). Refer to a node
+//! with `names.of(node)`, taking the names from the run, as in `world.names()`.
 
 mod argument;
 pub mod full_width;

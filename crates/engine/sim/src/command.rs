@@ -1,5 +1,15 @@
 //! Commands: everything that you can do to a run. Clicks, lessons, links and scenario files all use this one
 //! enum.
+//!
+//! # Add a command
+//!
+//! Start with [`Command`]. The compiler guides you to the rest:
+//!
+//! - behaviour: `crates/engine/sim/src/world`;
+//! - encoding in links: `crates/engine/sim/src/codec`;
+//! - scenario syntax: `crates/lab/scenario/src/grammar`, `player` and `write`;
+//! - description in the event list: `crates/lab/explain/src/words/outside.rs`;
+//! - button: `crates/lab/session/src/acts`.
 
 use recraft_protocol::io::Timer;
 use recraft_protocol::keys::KeyRanges;

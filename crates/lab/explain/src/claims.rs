@@ -5,7 +5,13 @@
 //! - Where the future is open, a claim says what is needed. Only a [diagnosis](crate::diagnosis) says that a cluster is stuck.
 //! - There is no default reason. If no claim applies, the text is shorter.
 //!
-//! `tests/telling/claims` checks each kind of claim in random runs, and fails if one of them never occurs.
+//! `tests/explain/claims` checks each kind of claim in random runs, and fails if one of them never occurs.
+//!
+//! # Add a sentence to the headline or to a cluster's card
+//!
+//! Add a claim here, select it in `account` and write its text in `words`. The compiler then requires a check in
+//! `tests/explain/claims`. If random runs never produce the claim, add a state to `detours.rs` in that folder. Finally,
+//! run `cargo xtask test soak explain --name claims:: --times 10`.
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;

@@ -5,6 +5,31 @@
 //! result has the commands, the moments of the captions and what they point at. It also has the right choice for
 //! each question. The page plays the run on its own history from beat to beat. A beat is a [`Moment`], so you can
 //! go to it from anywhere, forwards or backwards.
+//!
+//! # Terms
+//!
+//! | Term | Meaning |
+//! | --- | --- |
+//! | story | a scenario with captions. Do not use this word for *browser tests* or *golden tests*, even those in a folder named `stories` |
+//! | script | a lesson's run and its beats |
+//! | beat | a caption, question or answer at a given moment (a *step* in the interface) |
+//! | cue | the symbols that a beat shows and highlights |
+//! | staging | everything a beat specifies about its picture, including the cue and layout |
+//! | side road | a scenario that opens from a caption and then returns to the lesson |
+//! | stop | a story, lesson or level in the course. The *path* is the main sequence of stops |
+//! | epilogue | a page that follows a chapter's ending, such as the finale |
+//! | move | something the reader does by clicking the picture |
+//! | guided move | a move in which the reader gives the script's next commands |
+//! | challenge | a move with a goal, after which the run rewinds to the caption |
+//! | flashback | a challenge that starts earlier in its story |
+//! | toy | a challenge without a goal |
+//! | task | a goal outside a story. Its run can be handed in |
+//! | attempt | the reader's actions in a challenge or task |
+//! | hand-in | the work that a student submits for *marking* |
+//! | level | a lesson in which the reader plays a node. Each decision is a *turn*. The timeline's `Level` is unrelated |
+//! | postponed question | a question that a presenter, link or program has skipped but that still counts towards the score |
+//! | slide | a piece of text or a URL in a lecture (*lecture item* in the code). The `Slide` type is different: a run that starts from given logs, used as a class question |
+//! | presenter view | a layout with only the stage and large text. Its IDs and CSS classes begin with `hall` |
 
 mod codec;
 mod cue;

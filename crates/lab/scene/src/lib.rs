@@ -50,6 +50,16 @@
 //!
 //! `posters` writes the first picture of each scenario as an SVG file. `steps` draws each step of each lesson.
 //! `frames` draws splits and merges in motion. `pace` measures the time for a frame.
+//!
+//! # Add a symbol to the stage
+//!
+//! [`subject`] holds the data, [`compose`] positions the symbol ([`board`] does so for the board), and [`paint`] draws
+//! it. Add it to the legend (`crates/lab/explain/src/words/legend.rs`). Pass any label to `compose/labels.rs` with its
+//! possible positions and shorter forms, and reserve the symbol's area in `scene/room.rs`.
+//!
+//! `CHECK=overlaps cargo xtask test native --name library::` lists labels that overlap something at any step, including
+//! in translations. Similar checks are in `crates/lab/scene/tests/scene/library.rs`. To see the symbol in pictures of a
+//! cluster's log, run `cargo run -p recraft-trace-scene --example logs -- FOLDER LOG`.
 
 pub mod animate;
 pub mod board;

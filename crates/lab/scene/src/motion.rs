@@ -7,6 +7,11 @@
 //! not handled here. When everything has arrived, [`Motion::is_settled`] is true, and a paused page need not
 //! draw another frame. With reduced motion, everything arrives immediately, and the old picture fades out
 //! ([`Motion::fade`]).
+//!
+//! # Look at a motion
+//!
+//! `cargo run -p recraft-scene --example frames -- FOLDER` draws twelve frames of each kind of split and merge at
+//! desktop and phone sizes.
 
 mod detours;
 mod hulls;

@@ -1,6 +1,8 @@
 //! Controls the built page in real browsers, as a user does: for end-to-end tests, pictures and the
 //! benchmark.
 //!
+//! The tests are in `tests/stories`, and `cargo doc -p recraft-e2e --open` documents their API.
+//!
 //! Each test is written once, and runs in Chromium and in Firefox. It tests the release build, which is
 //! served under a path, as many static hosts do:
 //!
@@ -20,6 +22,8 @@
 //!
 //! - [`Page`] opens the page, finds [`Element`]s, presses keys, moves the pointer, runs scripts and takes
 //!   pictures. It finds elements by the role and name for screen readers, by test id, or by CSS.
+//! - `page.open` keeps the side column open, while `page.open_as_is` shows what a visitor sees. Open views with
+//!   `page.show(name)`, and read events with `page.wait_for_event`.
 //! - Methods that look for an element *wait* for it, up to [`Page::PATIENCE`]. If they fail, they say what
 //!   they waited for. No test waits for a time: [`Page::wait_for_rest`] waits until nothing more happens.
 //! - The page gets the same seeds in each test, also if its address names none.

@@ -2,7 +2,7 @@
 //!
 //! An [`Inquiry`] follows a replay of the run, and notes what holds its subject up as [`Cause`]s, and what it sees as
 //! [`Finding`]s. Like all [claims](crate::claims), they
-//! are data, and `tests/telling/claims` checks each kind in random runs. The same inquiry in a run without one command gives
+//! are data, and `tests/explain/claims` checks each kind in random runs. The same inquiry in a run without one command gives
 //! another [`Verdict`], which shows what this command has changed.
 
 mod catch_up;

@@ -1,7 +1,13 @@
 //! What you can do to a run: one table for nodes, one for clusters, one for messages, one for links, and one for the whole run.
 //!
 //! The buttons, the offers, the search, the keyboard, the help and the tasks read these tables. So an act
-//! has the same words, the same key and the same conditions everywhere. A new act is one [`Entry`].
+//! has the same words, the same key and the same conditions everywhere.
+//!
+//! # Add a button that changes the run
+//!
+//! Add an [`Entry`] with its ID, text, action and key to one of the tables. If its command would fail, the button is
+//! disabled and shows why; `unless` adds other reasons to disable it. `src/features/offers/model.rs` selects the
+//! buttons shown below the stage.
 
 pub mod client;
 pub mod cluster;

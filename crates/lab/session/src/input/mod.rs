@@ -13,6 +13,23 @@
 //! | `lecture` | whether a press stays in the item of a lecture, or leads to the next one |
 //!
 //! `src/app/tests/input_table` lists what each input does on the whole page.
+//!
+//! # Change the meaning of a key or the main button
+//!
+//! If you add a `ReaderState`, the compiler makes you handle every intent. Add a case to `src/app/tests/input_table`,
+//! run `RECORD=1 cargo xtask test native --name input_table` and review the diff. Then run
+//! `cargo xtask test soak lab --name points:: --times 25` to look for input that accidentally lowers the reader's
+//! score.
+//!
+//! # Terms
+//!
+//! | Term | Meaning |
+//! | --- | --- |
+//! | reader state | what the reader is doing, such as answering a question (computed, never stored) |
+//! | intent | what a press requests, such as going forward |
+//! | source | where an intent comes from: a button, key, clicker or embedding page |
+//! | effect | what an intent means in the current state |
+//! | action | a request to the session: a command, or a change of time or selection |
 
 mod context;
 mod keys;

@@ -1,4 +1,4 @@
-//! Measures the history of a run with a million events (`src/session/measure.rs`): its memory, and the time
+//! Measures the history of a run with a million events (`crates/lab/session/src/measure.rs`): its memory, and the time
 //! for going to any moment.
 
 use std::thread;

@@ -1,5 +1,5 @@
 //! Measures how fast the page's WebAssembly program simulates five nodes under load, without a picture
-//! (`src/session/measure.rs`).
+//! (`crates/lab/session/src/measure.rs`).
 
 use recraft_e2e::{Failure, Outcome, Page};
 

@@ -1,4 +1,17 @@
 //! Follows the steps of the manual's tutorials as far as each screenshot. `RECORD=1` takes the screenshots again.
+//!
+//! # Renew the pictures of the README and the manual
+//!
+//! The pictures are committed so that they appear on GitHub. A test fails when a drawing changes, or when the words in
+//! a screenshot no longer match the page. Screenshots are not compared pixel by pixel, so retake them after a purely
+//! visual change. The last command below creates the link preview image, which is not tested.
+//!
+//! ```sh
+//! RECORD=1 cargo xtask test e2e --name pictures::
+//! cargo run -p recraft-cli -- markdown docs/guide.md docs/failures.md docs/gallery.md --pictures pictures
+//! cargo run -p recraft-cli -- markdown docs/how-a-cluster-splits.md --pictures how-a-cluster-splits
+//! chromium --headless --hide-scrollbars --window-size=760,400 --force-device-scale-factor=1.6 --screenshot=assets/preview.png docs/pictures/gallery-watch-a-cluster-split.svg
+//! ```
 
 mod screenshot;
 
