@@ -154,9 +154,9 @@ impl Story {
     /// The text at a place, as the author has written it. At the end, the last one stays.
     pub(crate) fn caption(&self, place: usize) -> &str {
         match self.beat(place).or(self.lesson.script.beats.last()).map(|beat| &beat.says) {
-            Some(BeatText::Answer { because: Some(text), .. }) => text,
             Some(
-                BeatText::Caption { text, .. }
+                BeatText::Answer { because: Some(text), .. }
+                | BeatText::Caption { text, .. }
                 | BeatText::Question { text, .. }
                 | BeatText::Answer { text, .. },
             ) => text,

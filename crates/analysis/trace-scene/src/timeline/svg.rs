@@ -257,7 +257,7 @@ fn paint(brush: &mut dyn Brush, look: PieceKind, area: Rect) {
             dots(brush, area, ink);
         }
         PieceKind::Unanswered => {
-            frame(brush, Rect::centred(area.centre(), area.w, 18.0), Stroke::new(ink, 1.0))
+            frame(brush, Rect::centred(area.centre(), area.w, 18.0), Stroke::new(ink, 1.0));
         }
         PieceKind::PerhapsNoLeader => frame(brush, low(area), Stroke::new(ink, 1.0).dashed(3.0, 3.0)),
         PieceKind::NoLeader | PieceKind::NoMajority => brush.plate(low(area), 0.0, ink, 1.0),

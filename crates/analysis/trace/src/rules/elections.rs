@@ -25,7 +25,7 @@ impl Checker {
                 }
                 // Only leaders send these messages.
                 (MessageKind::Append | MessageKind::Snapshot, Some(term)) if sent => {
-                    self.check_leader(term, step)
+                    self.check_leader(term, step);
                 }
                 _ => {}
             }

@@ -50,7 +50,7 @@ impl Picture {
                 }
             }
             MessageKind::VoteResponse | MessageKind::AppendResponse if is_new => {
-                facts.role = Some(Role::Follower)
+                facts.role = Some(Role::Follower);
             }
             _ => return facts,
         }

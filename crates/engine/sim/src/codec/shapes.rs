@@ -1,4 +1,4 @@
-//! Macros that implement [`Codec`](super::Code) for structs and enums.
+//! Macros that implement [`Codec`](super::Codec) for structs and enums.
 
 /// The code of a struct: its fields, one after the other.
 #[macro_export]

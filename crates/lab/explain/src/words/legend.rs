@@ -96,14 +96,21 @@ pub fn legend() -> Vec<Item> {
         title: messages::title(glyph),
         meaning: messages::meaning(glyph),
     });
-    nodes_and_logs().into_iter().chain(board()).chain(clusters()).chain(faults()).chain(messages).collect()
+    nodes()
+        .into_iter()
+        .chain(logs())
+        .chain(board())
+        .chain(clusters())
+        .chain(faults())
+        .chain(messages)
+        .collect()
 }
 
 fn item(mark: LegendSymbol, title: &'static str, meaning: &'static str) -> Item {
     Item { mark, title, meaning }
 }
 
-fn nodes_and_logs() -> [Item; 17] {
+fn nodes() -> [Item; 11] {
     [
         item(
             LegendSymbol::Follower,
@@ -172,6 +179,11 @@ fn nodes_and_logs() -> [Item; 17] {
                 "Dotted: the node knows no cluster. At the edge, it does not belong to any cluster. Inside a cluster, it counts as a member."
             ),
         ),
+    ]
+}
+
+fn logs() -> [Item; 6] {
+    [
         item(
             LegendSymbol::Band,
             t!("Committed"),

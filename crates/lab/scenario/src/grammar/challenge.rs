@@ -107,7 +107,7 @@ impl OpenChallenge {
                 return Err(t!("a challenge can go back only once").into());
             }
             ChallengeLine::GoBack { beat } => {
-                self.lines.flashback = Some(FlashbackLines { beat, steps: Vec::new() })
+                self.lines.flashback = Some(FlashbackLines { beat, steps: Vec::new() });
             }
             ChallengeLine::Learned(_) if self.lines.learned.is_some() => {
                 return Err(t!("a challenge can have only one `learned`").into());

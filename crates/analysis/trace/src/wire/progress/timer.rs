@@ -63,7 +63,7 @@ pub(super) fn not_restarted(trace: &Trace) -> Option<Question> {
             }
             // These start an election without a timeout, or long after it.
             (What::Sent(_), MessageKind::PreVote) | (What::Received(_), MessageKind::TimeoutNow) => {
-                *streak = None
+                *streak = None;
             }
             _ => {}
         }
