@@ -5,9 +5,9 @@
 //! finds a line by what it means, and changes a value by its place. It never looks for words.
 //!
 //! ```
-//! use recraft_scenario::source::{Line, SpanKind};
+//! use recraft_scenario::source::{SourceLine, SpanKind};
 //!
-//! let line = Line::read("After 10ms to 20ms  # any moment");
+//! let line = SourceLine::read("After 10ms to 20ms  # any moment");
 //! let longest = line.span(&SpanKind::Time, 1).unwrap();
 //! assert_eq!(line.replaced(vec![(longest, "1s".into())]), "After 10ms to 1s  # any moment");
 //! ```
