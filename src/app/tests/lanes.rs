@@ -278,11 +278,11 @@ fn a_comparison_covers_what_was_played_and_ends_with_the_next_command() {
         "{}",
         lab.text("lanes-note")
     );
-    assert_eq!(lab.session().lanes().before().unwrap().end_us, 6_000_000);
+    assert_eq!(lab.session().lanes_before().unwrap().end_us, 6_000_000);
     lab.play_for_ms(7_000);
-    assert_eq!(lab.session().lanes().before().unwrap().end_us, 9_000_000);
+    assert_eq!(lab.session().lanes_before().unwrap().end_us, 9_000_000);
     lab.run("#offer-write");
-    assert!(lab.session().lanes().before_branch().is_none());
+    assert!(lab.session().before_branch().is_none());
 }
 
 #[test]

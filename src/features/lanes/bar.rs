@@ -59,7 +59,7 @@ pub fn footer(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Ele
 /// The branches and the words. While there is more to say than a hint, the style sheet takes room from the buttons that follow.
 fn row(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
     let session = &page.session;
-    let has_before = session.lanes().before_branch().is_some();
+    let has_before = session.before_branch().is_some();
     if lanes.picture.is_slim || !(has_before || session.has_pins()) {
         return None;
     }
@@ -152,7 +152,7 @@ fn faults_button(page: &Page) -> Element {
 /// While two runs are compared, it plays the present one with many seeds, including its later pins.
 fn what_if_button(page: &Page) -> Element {
     let session = &page.session;
-    if session.lanes().before_branch().is_some() && session.lanes().compared_branch().is_some() {
+    if session.before_branch().is_some() && session.lanes().compared_branch().is_some() {
         let many = button("button quiet").id("many-seeds").child(t!("Try with 200 seeds"));
         return many.on_click(press(&page.on, Msg::WhatIf(WhatIfMsg::OfWholeRun)));
     }

@@ -39,7 +39,7 @@ pub fn space(page: &Page, width: f32) -> Space {
 
 pub fn of_run(session: &Session, detail: Detail, space: Space, window: Window) -> Picture {
     let now = session.lanes().now();
-    let before = if detail == Detail::Steps { None } else { session.lanes().before() };
+    let before = if detail == Detail::Steps { None } else { session.lanes_before() };
     let end_us = end_of_axis(session, &now);
     let mut time = 0..end_us;
     if !space.fits_whole_time {

@@ -267,7 +267,7 @@ pub(super) fn toggle_before(page: &Page) -> Action {
     let other = if session.lanes().compared_branch().is_some() {
         None
     } else {
-        session.lanes().before_branch().map(Branch::id)
+        session.before_branch().map(Branch::id)
     };
     Action::Travel(Travel::Compare(other))
 }

@@ -190,7 +190,7 @@ impl Session {
                     let revision = history.revise(&Edit::Add(fault), amends, None)?;
                     return self.next_phase(Phase::Revising(Box::new(revision), None), steps);
                 }
-                let forecasts = self.lanes().forecasts_for(&history);
+                let forecasts = self.pins().forecasts_for(&history, self.has_pins());
                 self.next_phase(Phase::Forecasting(Box::new(history), forecasts), steps)
             }
             Phase::Forecasting(history, mut forecasts) => {

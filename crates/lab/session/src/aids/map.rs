@@ -14,7 +14,7 @@ use recraft_sim::order::Order;
 use recraft_sim::tracks::{NodeState, Status, Tracks};
 use recraft_sim::world::World;
 
-use super::{Aids, Version};
+use super::Aids;
 use crate::pins::RunLanes;
 use crate::pins::companions::{companions_of, with_repairs};
 use crate::pins::editing::{EditRequest, Sequel};
@@ -49,7 +49,6 @@ pub(super) struct Mapping {
 
 impl Mapping {
     fn new(choice: MapChoice, lanes: RunLanes<'_>) -> Option<Self> {
-        Version::of(lanes)?;
         let editor = lanes.history.editor().ok()?;
         let left_out = match choice {
             MapChoice::Request(id, _) => later_faults(id, editor.pins(), lanes),
@@ -103,8 +102,7 @@ impl FaultKind {
 impl Aids {
     /// Begins to make this map, unless it is the present one.
     pub(super) fn choose_map(&mut self, choice: Option<MapChoice>, lanes: RunLanes<'_>) {
-        self.drop_if_outdated(lanes);
-        if self.map_choice() != choice {
+        if self.version.is_some() && self.map_choice() != choice {
             self.map = choice.and_then(|choice| Mapping::new(choice, lanes));
         }
     }

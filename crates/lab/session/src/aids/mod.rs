@@ -49,8 +49,8 @@ struct Version {
 
 impl Version {
     /// `None` if the run has no aids.
-    fn of(lanes: RunLanes<'_>) -> Option<Self> {
-        if !lanes.has_pins || lanes.pins.are_awaited() {
+    fn of(lanes: RunLanes<'_>, has_pins: bool) -> Option<Self> {
+        if !has_pins || lanes.pins.are_awaited() {
             return None;
         }
         let branch = lanes.history.branch();
@@ -59,8 +59,7 @@ impl Version {
 }
 
 impl Aids {
-    fn drop_if_outdated(&mut self, lanes: RunLanes<'_>) {
-        let version = Version::of(lanes);
+    fn drop_if_outdated(&mut self, version: Option<Version>) {
         if self.version != version {
             *self = Self { version, subject: self.subject, ..Self::default() };
         }
@@ -138,15 +137,16 @@ impl Session {
         &mut self.record.aids
     }
 
-    /// The aids, and all that they may read of the session.
-    pub(crate) fn aids_with_lanes(&mut self) -> (&mut Aids, RunLanes<'_>) {
+    /// The aids without their outdated results, and all that they may read of the session.
+    pub(crate) fn current_aids(&mut self) -> (&mut Aids, RunLanes<'_>) {
         let lanes = RunLanes {
             pins: &self.record.pins,
             history: &self.history,
-            has_pins: self.has_pins(),
             hidden_from_us: self.hidden_from_us(),
             wanted_pins: self.replays.wanted_pins(),
         };
+        let version = Version::of(lanes, self.has_pins());
+        self.record.aids.drop_if_outdated(version);
         (&mut self.record.aids, lanes)
     }
 
@@ -154,22 +154,20 @@ impl Session {
         let selection = self.selection();
         let has_editor = self.editor().is_some();
         let is_moving = self.playback.is_moving();
-        let (aids, lanes) = self.aids_with_lanes();
-        aids.drop_if_outdated(lanes);
+        let (aids, lanes) = self.current_aids();
         aids.follow_selection(selection, has_editor, lanes);
         aids.ask(lanes, is_moving);
     }
 
     /// Begins to make this map, unless it is the present one.
     pub fn choose_map(&mut self, choice: Option<MapChoice>) {
-        let (aids, lanes) = self.aids_with_lanes();
+        let (aids, lanes) = self.current_aids();
         aids.choose_map(choice, lanes);
     }
 
     /// Works for as long as there is time.
     pub fn work_on_aids(&mut self, has_time: impl Fn() -> bool) {
-        let (aids, lanes) = self.aids_with_lanes();
-        aids.drop_if_outdated(lanes);
+        let (aids, _) = self.current_aids();
         if let Some(shortened) = aids.work(has_time) {
             self.finish_shortening(shortened);
         }

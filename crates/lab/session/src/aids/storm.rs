@@ -30,7 +30,6 @@ impl Aids {
 
     /// Starts to shorten the run, or gives that up.
     pub(crate) fn toggle_shortening(&mut self, lanes: RunLanes<'_>) -> Result<(), EditError> {
-        self.drop_if_outdated(lanes);
         if self.shortening.take().is_none()
             && let Some(at_us) = lanes.first_violation_us()
         {

@@ -95,7 +95,7 @@ impl Session {
             },
             PinAction::RandomFaults => self.begin_edit(edit_for_random_faults(&self.history)),
             PinAction::Shorten => {
-                let (aids, lanes) = self.aids_with_lanes();
+                let (aids, lanes) = self.current_aids();
                 aids.toggle_shortening(lanes)
             }
             PinAction::Resume(ref request) => self.begin_edit(EditRequest::clone(request)),

@@ -1,23 +1,22 @@
 //! The run as its lanes show it: the played part, the forecast, the pins, and the branch that it is compared with.
 
 use recraft_history::edit::{EditError, PinId};
-use recraft_history::{Branch, BranchId, Forecast, History};
+use recraft_history::{Branch, BranchId, History};
 use recraft_i18n::NodeNames;
 use recraft_scene::lanes::{NamedPin, Source};
 
 use super::Pins;
 use super::drag::snap_targets;
-use super::overview::{BranchOverview, end_of_overview_us};
+use super::overview::BranchOverview;
 
 /// Earlier and Later move a pin this far if no step begins on the way.
 const NUDGE_US: u64 = 100_000;
 
-/// The parts of a session that the lanes and the aids read.
+/// The parts of a session that the lanes and the aids read. It only borrows them, so it is cheap to make.
 #[derive(Clone, Copy)]
 pub struct RunLanes<'a> {
     pub(crate) pins: &'a Pins,
     pub(crate) history: &'a History,
-    pub(crate) has_pins: bool,
     /// From this time on, the lanes would give the answer to a question away.
     pub(crate) hidden_from_us: Option<u64>,
     /// The pins as an unfinished edit wants them.
@@ -54,9 +53,10 @@ impl<'a> RunLanes<'a> {
         self.source(self.history.branch(), self.pins.overview.as_ref().map(|overview| &overview.now))
     }
 
-    pub fn before(self) -> Option<Source<'a>> {
+    /// What the lanes show of the branch that they call Before.
+    pub(super) fn before(self, branch: &'a Branch) -> Option<Source<'a>> {
         let before = self.pins.overview.as_ref()?.before.as_ref()?;
-        Some(Source { played_us: u64::MAX, ..self.source(self.before_branch()?, Some(before)) })
+        Some(Source { played_us: u64::MAX, ..self.source(branch, Some(before)) })
     }
 
     fn source(self, branch: &'a Branch, overview: Option<&'a BranchOverview>) -> Source<'a> {
@@ -76,26 +76,10 @@ impl<'a> RunLanes<'a> {
         if other == self.history.branch().id() { None } else { Some(other) }
     }
 
-    /// The branch that the lanes call Before.
-    pub fn before_branch(self) -> Option<&'a Branch> {
-        self.pins.before_in(self.history, self.has_pins)
-    }
-
     /// When a check fails first, as far as the lanes reach.
     pub fn first_violation_us(self) -> Option<u64> {
         let lanes = self.of_run();
         lanes.tracks.violations(&(0..lanes.end_us + 1)).first().copied()
-    }
-
-    /// Begins the forecasts that the overview of a changed history will need.
-    pub(crate) fn forecasts_for(self, history: &History) -> Vec<Forecast> {
-        if !self.has_pins {
-            return Vec::new();
-        }
-        let before = self.pins.before_in(history, self.has_pins);
-        let until_us = end_of_overview_us(history, before);
-        let branches = before.into_iter().chain([history.branch()]);
-        branches.map(|branch| Forecast::new(branch, until_us)).collect()
     }
 
     /// The beginning of the next or previous step, if it is near.

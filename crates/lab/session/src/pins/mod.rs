@@ -14,8 +14,9 @@ pub mod words;
 
 use std::ops::Range;
 
-use recraft_history::BranchId;
 use recraft_history::edit::PinId;
+use recraft_history::{Branch, BranchId};
+use recraft_scene::lanes::Source;
 use recraft_sim::world::World;
 
 use super::{ReaderState, Session};
@@ -73,10 +74,18 @@ impl Session {
         RunLanes {
             pins: &self.record.pins,
             history: &self.history,
-            has_pins: self.has_pins(),
             hidden_from_us: self.hidden_from_us(),
             wanted_pins: self.replays.wanted_pins(),
         }
+    }
+
+    /// The branch that the lanes call Before.
+    pub fn before_branch(&self) -> Option<&Branch> {
+        self.pins().before_in(&self.history, self.has_pins())
+    }
+
+    pub fn lanes_before(&self) -> Option<Source<'_>> {
+        self.lanes().before(self.before_branch()?)
     }
 
     pub(crate) fn overview_update(&mut self) -> OverviewUpdate<'_> {

@@ -47,6 +47,17 @@ impl Pins {
         self.overview.as_ref().is_some_and(|overview| overview.now.pins.is_none())
     }
 
+    /// Begins the forecasts that the overview of a changed history will need.
+    pub(crate) fn forecasts_for(&self, history: &History, has_pins: bool) -> Vec<Forecast> {
+        if !has_pins {
+            return Vec::new();
+        }
+        let before = self.before_in(history, has_pins);
+        let until_us = end_of_overview_us(history, before);
+        let branches = before.into_iter().chain([history.branch()]);
+        branches.map(|branch| Forecast::new(branch, until_us)).collect()
+    }
+
     /// The branch of this history that the lanes call Before.
     pub(super) fn before_in<'a>(&self, history: &'a History, has_pins: bool) -> Option<&'a Branch> {
         let compared = self.compared.filter(|&id| id != history.branch().id());
@@ -161,7 +172,7 @@ impl<'a> OverviewUpdate<'a> {
 }
 
 /// Two runs are compared as far as the user has seen one of them, up to a whole second.
-pub(super) fn end_of_overview_us(history: &History, before: Option<&Branch>) -> u64 {
+fn end_of_overview_us(history: &History, before: Option<&Branch>) -> u64 {
     let own_us = horizon_us(history.branch());
     let Some(before) = before else { return own_us };
     let seen_us = history.furthest_us().max(before.head().at_us);
