@@ -2,8 +2,8 @@
 //!
 //! # Change a story's header or card
 //!
-//! When you change them in the page, also update `assets/story-film-view.js`, which shows the same elements while the
-//! simulator is loading. `cargo xtask test e2e --release --name before_the_program` compares the two versions.
+//! The page and `assets/story-film-view.js` each have this header and card, so change both. The script shows them while
+//! the simulator is loading. `cargo xtask test e2e --release --name before_the_program` compares the two versions.
 
 use recraft_lesson::{Beat, BeatText, Spot};
 use recraft_scenario::lesson::pages_before;

@@ -2,7 +2,7 @@
 //!
 //! A [`SearchJob`] is a [hunt](crate::explore::hunt) through random runs, an [exhaustive search](crate::exhaustive) of
 //! a small world, or a [check of changed rules](crate::explore::rule_check).
-//! All searches and their reports have a [code](recraft_sim::codec), so that they can be sent as
+//! All searches and their reports have a [codec](recraft_sim::codec), so that they can be sent as
 //! bytes. This module does not use a clock. [`SearchJob::play`] reports its progress after each small piece
 //! of work, and the caller chooses how often to display it. To stop a search, end its worker.
 

@@ -24,7 +24,7 @@
 //!   hints or by trying. If they get no response, they send the request again.
 //! - The [chance] of a run says how it draws its timeouts and latencies from the seed.
 //! - The [environment] has regions, links with their own latency, and disks that take time.
-//! - Runs have a compact [code](codec) for links and for workers. It has a version and a maximum length.
+//! - The [codec] writes runs compactly, for links and for workers. Its encoding has a version and a maximum length.
 //! - An [`Event`](event::Event) is an entry in the record of the run, with the reasons of the nodes. A
 //!   [`ClusterView`](view::ClusterView) is the present state of a cluster, as its nodes show it. The
 //!   [`Lineage`](recraft_checks::lineage::Lineage) says which cluster came from which.

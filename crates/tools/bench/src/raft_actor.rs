@@ -1,4 +1,4 @@
-//! `stateright`'s own Raft example (`examples/raft.rs` of version 0.31.0, © 2018 Jonathan Nadal and other Stateright contributors; MIT
+//! `stateright`'s own example `raft` (of version 0.31.0, © 2018 Jonathan Nadal and other Stateright contributors; MIT
 //! licence, in `raft_actor.LICENSE`), so that both model checkers can be given the same thing to do. Unchanged but for two things: the
 //! votes are an ordered set, and a state's hash takes in all of the state, so that equal hashes mean equal states in both.
 

@@ -66,8 +66,18 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 }
 
 pub(crate) fn pages() -> Vec<(String, String)> {
-    let others =
-        ["README.md", "CONTRIBUTING.md", "ARCHITECTURE.md", "npm/README.md"].map(|name| root().join(name));
+    let others = [
+        "README.md",
+        "CONTRIBUTING.md",
+        "ARCHITECTURE.md",
+        "npm/README.md",
+        ".github/PUBLISHING.md",
+        "content/README.md",
+        "crates/protocol/CONTRIBUTING.md",
+        "crates/engine/rules/README.md",
+        "crates/tools/bench/README.md",
+    ]
+    .map(|name| root().join(name));
     let all = files(&root().join("docs"))
         .into_iter()
         .filter(|path| path.extension().is_some_and(|kind| kind == "md"));

@@ -20,7 +20,7 @@ pub(super) struct Writer {
     pub(super) node: Node,
     /// Whether it has the name by which other nodes know it.
     pub(super) is_named: bool,
-    /// See [`Facts::has_guessed_author`](crate::event::LoggedFacts::has_guessed_author).
+    /// See [`LoggedFacts::has_guessed_author`](crate::event::LoggedFacts::has_guessed_author).
     pub(super) is_guessed: bool,
 }
 

@@ -1,4 +1,4 @@
-//! Reads the plain state of the nodes and the events. It uses neither the steps nor anything that `telling` computes.
+//! Reads the plain state of the nodes and the events. It uses neither the steps nor anything that `explain` computes.
 
 use recraft_protocol::io::{Input, Output};
 use recraft_protocol::machine::{Command as ClientCommand, Operation};
