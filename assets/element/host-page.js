@@ -1,4 +1,4 @@
-// What the element must know of the page around it: whether it is dark, and whether its framework has started.
+// How the element fits into the page around it: its theme, its keyboard, and the start of its framework.
 
 /** Whether React still has to take over this element of a page from a server. It marks its root first, and then the elements. */
 const isAwaited = (element) => {
@@ -28,7 +28,7 @@ const painted = (color) => {
 };
 
 /** Whether the text of the page is light, so that its background is dark. This works with any theme. */
-export const isDark = (element) => {
+const isDark = (element) => {
   const { color } = getComputedStyle(element);
   const [red, green, blue] =
     color
@@ -36,4 +36,43 @@ export const isDark = (element) => {
       ?.slice(1)
       .map(Number) ?? painted(color);
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue > 140;
+};
+
+/** The theme that the lab should have now. @param {HTMLElement} element */
+export const chosenTheme = (element) => {
+  const theme = element.getAttribute("theme");
+  if (["light", "dark", "contrast"].includes(theme)) return theme;
+  if (theme === "system") return "auto";
+  return isDark(element) ? "dark" : "light";
+};
+
+/** Reports that the theme of the page may have changed. @param {AbortSignal} signal @param {() => void} onChange */
+export const watchTheme = (signal, onChange) => {
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", onChange, { signal });
+  const watcher = new MutationObserver(() => {
+    onChange();
+    // Some pages fade from one theme to the other.
+    setTimeout(onChange, 400);
+  });
+  for (const node of [document.documentElement, document.body]) watcher.observe(node, { attributes: true });
+  signal.addEventListener("abort", () => watcher.disconnect());
+};
+
+/**
+ * Gives the keyboard back to the page after a click in the frame, so that the keys still show the next slide. Tab still moves into the frame.
+ * @param {HTMLIFrameElement} frame @param {AbortSignal} signal @param {() => boolean} pageNeedsKeys
+ */
+export const keepKeysInPage = (frame, signal, pageNeedsKeys) => {
+  let tabbedAt = 0;
+  const onKey = ({ key, timeStamp }) => {
+    if (key === "Tab") tabbedAt = timeStamp;
+  };
+  const onBlur = ({ timeStamp }) => {
+    if (!pageNeedsKeys() || timeStamp - tabbedAt < 100) return;
+    setTimeout(() => {
+      if (document.activeElement === frame) frame.blur();
+    });
+  };
+  addEventListener("keydown", onKey, { signal, capture: true });
+  addEventListener("blur", onBlur, { signal });
 };

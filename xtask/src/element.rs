@@ -67,7 +67,8 @@ mod tests {
     fn the_element_has_each_module_once_and_before_its_use() {
         let text = joined(&project::root().join("assets/recraft-lab.js")).unwrap();
         assert!(!text.lines().any(|line| line.starts_with("import ") || line.starts_with("export ")));
-        let places = ["const loadFilm =", "class FilmPlayer", "class RecraftLab"].map(|name| {
+        let names = ["const loadFilm =", "class FilmPlayer", "class FigureFilm", "class RecraftLab"];
+        let places = names.map(|name| {
             assert_eq!(text.matches(name).count(), 1, "{name}");
             text.find(name)
         });

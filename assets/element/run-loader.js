@@ -1,0 +1,117 @@
+// Brings a new frame to the run and the moment that its element asks for.
+import { flag, milliseconds } from "./attributes.js";
+import { SCENARIO } from "./content.js";
+import { wantsNoMotion } from "./film-parts.js";
+import { errorOf } from "./frame-connection.js";
+import { partsOf } from "./link.js";
+import { hasOwnRun, inlineCode } from "./run.js";
+
+/** @import { FrameConnection, Problem } from "./frame-connection.js" */
+/**
+ * What the loader needs of its element.
+ * @typedef {object} RunOwner
+ * @property {() => FrameConnection | null} connection
+ * @property {(message: object) => Promise<any>} send
+ * @property {() => boolean} showsFilm
+ * @property {() => void} showFrame
+ * @property {() => void} onChange
+ * @property {(problem: Problem) => void} onFailure
+ */
+
+/** What Markdown tools leave in a text that they have taken for Markdown. */
+const MARKUP = /<\/?(p|br|em|strong|code|a|ul|ol|li|h\d)\b[^>]*>|&(quot|amp|lt|gt|#\d+);/;
+
+/** @param {string} url */
+const fetchText = async (url) => {
+  const { href } = new URL(url, document.baseURI);
+  const response = await fetch(href).catch(() => null);
+  if (!response?.ok) throw errorOf({ code: "file", message: `The file ${href} cannot be loaded.` });
+  return response.text();
+};
+
+/** @param {HTMLElement} element */
+const readCode = async (element) => inlineCode(element) ?? fetchText(element.getAttribute("href"));
+
+/** Fails if the text is no longer what its author has written. @param {string} [code] */
+const checkMarkup = (code) => {
+  if (!MARKUP.test(code) || !SCENARIO.test(code)) return;
+  const [found] = MARKUP.exec(code);
+  const message = `A Markdown tool has changed this scenario: it contains “${found}”. Write an empty line between <recraft-lab> and <script>, and no spaces before them.`;
+  throw errorOf({ code: "scenario", message });
+};
+
+export class RunLoader {
+  /** Which events the page wants. Each new frame has to be told. @type {string | null} */
+  eventLevel = null;
+  /** The moment at which the lab continues after the page has moved the element. */
+  resumeMoment = null;
+  #element;
+  #owner;
+  /** @type {Promise<void> | null} */
+  #loading = null;
+  #isLoaded = false;
+
+  /** @param {HTMLElement} element @param {RunOwner} owner */
+  constructor(element, owner) {
+    this.#element = element;
+    this.#owner = owner;
+  }
+
+  /** Whether the frame needs more than its URL. */
+  get isNeeded() {
+    return hasOwnRun(this.#element) || this.#element.hasAttribute("at") || Boolean(this.resumeMoment || this.eventLevel);
+  }
+
+  get isLoaded() {
+    return this.#isLoaded;
+  }
+
+  /** Loads the run, once for each frame. The requests of the page must wait for it. */
+  load() {
+    const connection = this.#owner.connection();
+    this.#loading ??= this.#sendRun().then(
+      () => {
+        this.#isLoaded = true;
+        this.#owner.onChange();
+      },
+      (error) => {
+        if (connection === this.#owner.connection()) this.#owner.onFailure(error);
+        throw error;
+      },
+    );
+    return this.#loading;
+  }
+
+  /** Call this when the frame has been removed. */
+  forgetFrame() {
+    this.#loading = null;
+    this.#isLoaded = false;
+  }
+
+  async #sendRun() {
+    const element = this.#element;
+    const { send, showsFilm, showFrame } = this.#owner;
+    const moment = this.resumeMoment;
+    // A step would have stopped by itself.
+    const playsOn = moment ? moment.playing && !moment.stepping : undefined;
+    // A run with captions begins at the first one, and a log at its first broken rule, unless a moment is given.
+    const ms = moment?.ms ?? milliseconds(element.getAttribute("at"));
+    if (this.eventLevel) await send({ type: "events", level: this.eventLevel });
+    if (hasOwnRun(element)) {
+      const autoplays = flag(element, "autoplay") !== null && !wantsNoMotion();
+      const run = {};
+      if (element.hasAttribute("trace")) run.trace = await fetchText(element.getAttribute("trace"));
+      else run.code = (await readCode(element)).trim();
+      // A film proves that the text is the one that its author has written.
+      if (!showsFilm()) checkMarkup(run.code);
+      await send({ type: "load", ...run, ms, play: playsOn ?? (autoplays || flag(element, "play") !== null) });
+      showFrame();
+    } else {
+      const link = element.getAttribute("link");
+      // The run is in the URL of the frame. Only a link is also sent as a request, because its response comes when the run has loaded.
+      if (partsOf(link).hash.startsWith("r=")) await send({ type: "load", link });
+      if (moment || (ms !== undefined && element.hasAttribute("scenario"))) await send({ type: "seek", ms });
+      if (playsOn) await send({ type: "play" });
+    }
+  }
+}
