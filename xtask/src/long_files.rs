@@ -1,4 +1,4 @@
-//! Lists long Rust files. This is a hint for the developer, and no test.
+//! Lists long Rust and JavaScript files. This is a hint for the developer, and no test.
 
 use std::fs;
 
@@ -10,7 +10,7 @@ use crate::project;
 const LINES_MAX: usize = 500;
 
 pub fn report() -> Outcome {
-    for file in project::sources(&["*.rs"])? {
+    for file in project::sources(&["*.rs", "*.js", "*.mjs"])? {
         let lines = fs::read_to_string(project::root().join(&file))
             .or_fail("a source cannot be read")?
             .lines()
