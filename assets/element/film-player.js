@@ -358,8 +358,8 @@ export class FilmPlayer {
  * @param {HTMLElement} button
  * @param {(event: MouseEvent) => void} listener
  */
-function onSingleClick(button, listener) {
+const onSingleClick = (button, listener) => {
   button.addEventListener("click", (event) => {
     if (event.detail !== 2) listener(event);
   });
-}
+};

@@ -88,6 +88,14 @@ mod tests {
         }
     }
 
+    /// Outside strict mode, a function declaration in a block also becomes a global variable.
+    #[test]
+    fn no_name_of_the_element_reaches_the_page() {
+        let text = joined(&project::root().join("assets/recraft-lab.js")).unwrap();
+        let is_global = |line: &&str| line.starts_with("function ") || line.starts_with("var ");
+        assert_eq!(text.lines().find(is_global), None, "declare it with const");
+    }
+
     #[test]
     fn an_import_that_renames_is_refused() {
         assert_eq!(imported("import { a, b } from \"./element/c.js\";"), Some("element/c.js"));
