@@ -1,6 +1,6 @@
 //! The history of a run: you can return to every moment, and try something different.
 //!
-//! [`measure`] is what clients notice of a run.
+//! [`measure`] is what clients notice of a run. A run has [`settled`] when nothing is left in progress.
 //!
 //! # The idea
 //!
@@ -69,6 +69,7 @@ mod note;
 mod revision;
 mod saved;
 mod search;
+pub mod settled;
 pub mod undo;
 mod watch;
 

@@ -29,7 +29,6 @@
 //!   [`ClusterView`](view::ClusterView) is the present state of a cluster, as its nodes show it. The
 //!   [`Lineage`](recraft_checks::lineage::Lineage) says which cluster came from which.
 //! - The [steps] divide the run of each cluster into named parts, such as an election or the plan of a split.
-//! - A run has [settled] when nothing is left in progress.
 //! - [Downtime](downtime) is the time in which some keys cannot be written.
 //! - [`Traffic`](traffic::Traffic) is the record of all messages: sender, receiver, content, time, and
 //!   whether they arrived.
@@ -76,7 +75,6 @@ pub mod rng;
 pub mod run;
 pub mod server;
 mod servers;
-pub mod settled;
 pub mod setup;
 pub mod stage;
 pub mod statistics;

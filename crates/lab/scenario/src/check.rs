@@ -9,6 +9,7 @@ mod request;
 
 use recraft_explain::words::rules::wrong_rule;
 use recraft_explain::words::{refusals, violations};
+use recraft_history::settled::why_unsettled;
 use recraft_i18n::punctuation::{signs, without_full_stop};
 use recraft_i18n::t;
 use recraft_protocol::config::Outcome;
@@ -19,7 +20,6 @@ use recraft_protocol::value::Value;
 use recraft_sim::flight::{Endpoint, Fate, Flight};
 use recraft_sim::order::Order;
 use recraft_sim::server::Server;
-use recraft_sim::settled::why_unsettled;
 use recraft_sim::view::ClusterView;
 use recraft_sim::world::World;
 

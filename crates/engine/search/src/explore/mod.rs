@@ -33,6 +33,7 @@ mod surroundings;
 mod waits;
 
 use recraft_checks::Violation;
+use recraft_history::settled;
 use recraft_i18n::t;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClientId, NodeId};
@@ -40,7 +41,6 @@ use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::environment::{Change, Environment};
 use recraft_sim::rng::{Rng, split_mix};
 use recraft_sim::run::Run;
-use recraft_sim::settled;
 use recraft_sim::setup::{NetworkSetup, Setup};
 use recraft_sim::world::World;
 

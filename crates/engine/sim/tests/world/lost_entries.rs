@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use recraft_checks::Contradiction;
+use recraft_history::settled::why_unsettled;
 use recraft_protocol::config::Stage;
 use recraft_protocol::io::Timer;
 use recraft_protocol::observation::Observation;
@@ -13,7 +14,6 @@ use recraft_sim::flight::{Endpoint, FlightId};
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 use recraft_sim::server::Server;
-use recraft_sim::settled::why_unsettled;
 use recraft_sim::world::World;
 
 use crate::stage::{

@@ -2,6 +2,7 @@
 //! shorter.
 
 use recraft_checks::Property;
+use recraft_history::settled::{lost_or_doubled, why_unsettled};
 use recraft_protocol::mistakes::Mistake;
 use recraft_search::explore::mistakes::{knobs_for, only_delays, runs_for};
 use recraft_search::explore::shrink::{Limits, shrink};
@@ -9,7 +10,6 @@ use recraft_search::explore::{Campaign, ExploredRun, Failure, FailureKind};
 use recraft_sim::command::Command;
 use recraft_sim::event::What;
 use recraft_sim::run::Run;
-use recraft_sim::settled::{lost_or_doubled, why_unsettled};
 
 /// The first run of a series in which the mistake has an effect, and its number.
 fn find(mistake: Mistake, seed: u64) -> Option<(u64, ExploredRun)> {

@@ -1,12 +1,12 @@
 //! Functions for all tests: they create worlds, send commands and wait for results.
 
+use recraft_history::settled::{lost_or_doubled, why_unsettled};
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::command::{Command, Part};
 use recraft_sim::event::What;
-use recraft_sim::settled::{lost_or_doubled, why_unsettled};
 use recraft_sim::setup::{ClusterSetup, Setup};
 use recraft_sim::world::World;
 

@@ -3,6 +3,7 @@
 //! The safety checks look at every step. After the last step, the network heals, but a minority of the nodes stays down
 //! if it has crashed. Raft promises progress then. So a client writes, and the nodes that are up must agree.
 
+use recraft_history::settled;
 use recraft_i18n::punctuation::two_sentences;
 use recraft_i18n::t;
 use recraft_protocol::keys::{KeyRange, KeyRanges};
@@ -15,7 +16,6 @@ use recraft_sim::command::{Command, Part};
 use recraft_sim::flight::{Cargo, Endpoint, Flight};
 use recraft_sim::run::Run;
 use recraft_sim::server::Server;
-use recraft_sim::settled;
 
 use super::sketch::{FIRST_LEADER, HOP_US, Sketch, Step};
 use crate::explore::Explorer;

@@ -2,10 +2,10 @@
 //! checks of the simulated world find it too, if it follows the same way.
 
 use recraft_checks::Property;
+use recraft_history::settled::why_unsettled;
 use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_search::exhaustive::recraft::{Bounds, Recraft, Scope, Trace, worlds};
 use recraft_search::exhaustive::search::Search;
-use recraft_sim::settled::why_unsettled;
 
 /// The maximum number of states for a search in these tests.
 const STATES_MAX: usize = 400_000;

@@ -1,5 +1,8 @@
 //! Checks whether a run has settled after all faults have ended, and whether its data matches the responses
 //! to clients.
+//!
+//! This needs only a world. But it is mostly sentences, and the page compiles the simulator for speed, which would make
+//! them much larger.
 
 use recraft_i18n::punctuation::signs;
 use recraft_i18n::{NodeNames, t, tn};
@@ -14,13 +17,12 @@ use recraft_protocol::table::{SmallSet, Table};
 use recraft_protocol::text::Text;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_protocol::value::Value;
-
-use crate::baseline::{JobId, Phase};
-use crate::client::{ClientView, Outstanding};
-use crate::event::What;
-use crate::server::Server;
-use crate::view::ClusterView;
-use crate::world::World;
+use recraft_sim::baseline::{JobId, Phase};
+use recraft_sim::client::{ClientView, Outstanding};
+use recraft_sim::event::What;
+use recraft_sim::server::Server;
+use recraft_sim::view::ClusterView;
+use recraft_sim::world::World;
 
 /// The first reason why the run has not settled, or `None` if it has.
 ///
