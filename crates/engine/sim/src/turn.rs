@@ -4,6 +4,7 @@
 //! A node handles a message in one step, and cannot stop halfway. So a copy of the node takes the step first, with the rules of
 //! the papers. What the copy was asked is the question, and what it answered is the right answer.
 
+use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use recraft_protocol::io::{Input, Output, Timer};
@@ -378,8 +379,15 @@ impl RuleDecision {
 }
 
 /// Notes what the rules of the papers are asked, and changes nothing.
-#[derive(Debug, Default)]
+#[derive(Default)]
 struct Notes(Mutex<Vec<RuleDecision>>);
+
+/// [`Rules`] requires this. A derived form would put the code that prints every decision into the page, which never uses it.
+impl fmt::Debug for Notes {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("Notes")
+    }
+}
 
 impl Rules for Notes {
     // A node takes other ways if it is asked for other rules.
