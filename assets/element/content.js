@@ -8,7 +8,7 @@ const PAGE = "recraft-lab, h1, h2, main, nav, footer, script[src], p ~ p ~ p";
 const isScenario = (node) => node?.localName === "script" && (node.type === "text/recraft" || (!node.src && SCENARIO.test(node.textContent)));
 
 /**
- * The scenario inside the element, or `null`. Some Markdown tools put each line into its own paragraph, so it can also follow the element's.
+ * The scenario inside the element, or `null`. Some Markdown tools put each line into its own paragraph, so it can also follow the element's paragraph.
  * @param {HTMLElement} element
  */
 export const scenarioInside = (element) => {

@@ -106,7 +106,7 @@ export class FigureFilm {
   }
 
   /** Adds the options with which the lab looks like the film. @param {URLSearchParams} query */
-  addLooks(query) {
+  addUrlOptions(query) {
     const { film, stageHeight } = this.#player;
     query.set("lang", film.language);
     query.set("film", [film.width, film.height, stageHeight, heightOfFilm(this.#element) - BORDERS].join("-"));
@@ -136,7 +136,7 @@ export class FigureFilm {
       }, STALL_MS);
     }
     try {
-      await connection().load();
+      await connection().loadPage();
       // Any request starts the program.
       connection()?.post({ type: "state" });
     } catch {

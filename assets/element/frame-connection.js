@@ -113,7 +113,7 @@ export class FrameConnection {
   }
 
   /** Makes the frame load its page now, and waits for it. Earlier messages would be lost. @returns {Promise<void> | undefined} */
-  load() {
+  loadPage() {
     this.frame.loading = "eager";
     this.openPackedPage();
     if (this.#hasLoaded) return;

@@ -9,7 +9,7 @@ import { hasCaptions, hasOwnRun, hasRun } from "./run.js";
 import { siteSimulator } from "./simulator.js";
 
 const SCRIPT_URL = /** @type {HTMLScriptElement} */ (globalThis.document?.currentScript)?.src || "";
-/** The npm package has the page inside. It leaves here how to open it: see npm/own-page.js. */
+/** The npm package has the page inside. It stores the functions that open the page under this symbol: see npm/own-page.js. */
 const PACKED = Symbol.for("recraft-lab page");
 export const DEFAULT_TITLE = "ReCraft Lab";
 export const FROM_DISK =

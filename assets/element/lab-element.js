@@ -213,6 +213,8 @@ export class RecraftLab extends BaseElement {
       return;
     }
     for (const message of mistakes(this)) this.#warn({ code: "field", message });
+    // A listener of the page can have moved the element, which has then begun again.
+    if (signal.aborted) return;
     if (allowsFilm(this) && !this.#run.resumeMoment) {
       this.#film.begin();
     } else {
@@ -265,13 +267,13 @@ export class RecraftLab extends BaseElement {
     if (this.#run.isNeeded) this.#ready.promise.then(() => this.#run.load()).catch(() => {});
   }
 
-  /** The frame's URL, including the options whose change is no reason to start again. @param {string} theme */
+  /** The frame's URL, including the options that can change without a restart. @param {string} theme */
   #urlToOpen(theme) {
     const url = frameUrl(this);
     const query = url.searchParams;
     const language = /** @type {HTMLElement | null} */ (this.closest("[lang]"))?.lang;
     if (this.#showsFilm) {
-      this.#film.addLooks(query);
+      this.#film.addUrlOptions(query);
     } else if (language && hasOwnCaptions(this)) {
       // The buttons appear beside the author's words, which the lab does not translate.
       query.set("lang", language);
@@ -305,7 +307,7 @@ export class RecraftLab extends BaseElement {
     // In a deck, the frame says when it does not need the keys. But it cannot say anything before it has loaded.
     keepKeysInPage(frame, signal, () => this.getAttribute("keys") === "page" || (this.#deck.isActive && !connection.hasContact));
     // In print, the author's picture replaces the lab, if there is one.
-    addEventListener("beforeprint", () => this.#view.togglePrintedFrame(!this.#hasPicture()), { signal });
+    addEventListener("beforeprint", () => this.#view.replaceFrameInPrint(this.#hasPicture()), { signal });
     return connection;
   }
 
@@ -421,7 +423,7 @@ export class RecraftLab extends BaseElement {
   /** Sends a request as soon as the frame has loaded its page. */
   async #send(message) {
     if (!this.#connection) throw new Error("The lab is not in the page, or was removed from it.");
-    await this.#connection.load();
+    await this.#connection.loadPage();
     if (!this.#connection?.frame.contentWindow) throw new Error("The lab was removed from the page.");
     return this.#connection.request(message, this.#nextRequestId++);
   }

@@ -79,9 +79,9 @@ export class ShadowView {
     this.#waiting.textContent = isWaiting ? this.#words.loading : "";
   }
 
-  /** @param {boolean} isPrinted */
-  togglePrintedFrame(isPrinted) {
-    this.#frameSlot.classList.toggle("replaced", !isPrinted);
+  /** @param {boolean} hasPicture */
+  replaceFrameInPrint(hasPicture) {
+    this.#frameSlot.classList.toggle("replaced", hasPicture);
   }
 
   /** Gives the placeholder the first picture of a scenario. @param {string} url @param {number} height */

@@ -1,8 +1,8 @@
 //! Makes `recraft-lab.js`, the script of the element. Its sources are modules. But a page of another origin must be able to load
 //! it with a plain `<script>`, so it is one file without imports.
 //!
-//! A bundler would do this, but the page must also build where only Rust is installed. So the modules keep two rules: an import is
-//! one line that renames nothing, and no two modules declare the same name.
+//! A bundler would do this, but the page must also build where only Rust is installed. So the modules keep three rules: an import is
+//! one line that renames nothing, no two modules declare the same name, and none declares a `function` or a `var` at its top level.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! Lists long Rust and JavaScript files. This is a hint for the developer, and no test.
+//! Lists long Rust and JavaScript files. This is a hint for the developer, not a test.
 
 use std::fs;
 

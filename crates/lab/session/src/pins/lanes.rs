@@ -53,13 +53,7 @@ impl<'a> RunLanes<'a> {
         self.source(self.history.branch(), self.pins.overview.as_ref().map(|overview| &overview.now))
     }
 
-    /// What the lanes show of the branch that they call Before.
-    pub(super) fn before(self, branch: &'a Branch) -> Option<Source<'a>> {
-        let before = self.pins.overview.as_ref()?.before.as_ref()?;
-        Some(Source { played_us: u64::MAX, ..self.source(branch, Some(before)) })
-    }
-
-    fn source(self, branch: &'a Branch, overview: Option<&'a BranchOverview>) -> Source<'a> {
+    pub(super) fn source(self, branch: &'a Branch, overview: Option<&'a BranchOverview>) -> Source<'a> {
         let played_us = branch.head().at_us;
         let tracks = match overview {
             Some(overview) if overview.forecast.end_us() > played_us => &overview.forecast,

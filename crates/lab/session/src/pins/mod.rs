@@ -85,7 +85,9 @@ impl Session {
     }
 
     pub fn lanes_before(&self) -> Option<Source<'_>> {
-        self.lanes().before(self.before_branch()?)
+        let overview = self.pins().overview.as_ref()?.before.as_ref()?;
+        let source = self.lanes().source(self.before_branch()?, Some(overview));
+        Some(Source { played_us: u64::MAX, ..source })
     }
 
     pub(crate) fn overview_update(&mut self) -> OverviewUpdate<'_> {

@@ -243,3 +243,23 @@ fn a_page_from_the_disk_shows_its_figures_or_says_why_not() {
         expect_refused(page, "The lab is a file on your disk")
     });
 }
+
+#[test]
+fn an_element_that_a_listener_moves_during_a_warning_has_one_frame() {
+    in_each_browser(|page| {
+        open(page, "moved-by-listener", "<div id=first></div><div id=second></div>")?;
+        page.script::<()>(
+            "return customElements.whenDefined('recraft-lab').then(() => {
+                const lab = document.createElement('recraft-lab');
+                lab.id = 'a';
+                lab.setAttribute('preset', 'three');
+                lab.setAttribute('size', 'larg');
+                lab.addEventListener('recraft-error', () => document.querySelector('#second').append(lab), { once: true });
+                document.querySelector('#first').append(lab);
+            });",
+        )?;
+        assert_eq!(page.all("#second iframe")?.len(), 1);
+        frame(page, "#a")?;
+        page.forget_reports()
+    });
+}
