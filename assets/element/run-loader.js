@@ -91,6 +91,7 @@ export class RunLoader {
   async #sendRun() {
     const element = this.#element;
     const { send, showsFilm, showFrame } = this.#owner;
+    const connection = this.#owner.connection();
     const moment = this.resumeMoment;
     // A step would have stopped by itself.
     const playsOn = moment ? moment.playing && !moment.stepping : undefined;
@@ -102,6 +103,8 @@ export class RunLoader {
       const run = {};
       if (element.hasAttribute("trace")) run.trace = await fetchText(element.getAttribute("trace"));
       else run.code = (await readCode(element)).trim();
+      // If the author has asked for another run meanwhile, the new frame must not get this one.
+      connection?.signal.throwIfAborted();
       // A film proves that the text is the one that its author has written.
       if (!showsFilm()) checkMarkup(run.code);
       await send({ type: "load", ...run, ms, play: playsOn ?? (autoplays || flag(element, "play") !== null) });

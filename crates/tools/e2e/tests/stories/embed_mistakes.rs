@@ -263,3 +263,30 @@ fn an_element_that_a_listener_moves_during_a_warning_has_one_frame() {
         page.forget_reports()
     });
 }
+
+#[test]
+fn a_file_that_arrives_late_does_not_replace_a_newer_run() {
+    in_each_browser(|page| {
+        open(page, "late-file", "<div id=place></div>")?;
+        page.script::<()>(
+            "const file = (nodes) => ({ ok: true, text: async () => `recraft scenario 1\\nnodes ${nodes}` });
+            window.fetch = async (url) => {
+                if (url.endsWith('fast.txt')) return file(3);
+                return new Promise((resolve) => (window.deliver = () => resolve(file(5))));
+            };
+            const lab = document.createElement('recraft-lab');
+            lab.id = 'a';
+            lab.setAttribute('href', 'slow.txt');
+            document.querySelector('#place').append(lab);",
+        )?;
+        page.wait_until("the request for the slow file", || page.script("return 'deliver' in window;"))?;
+        page.script::<()>("document.querySelector('#a').setAttribute('href', 'fast.txt');")?;
+        let nodes = || -> Outcome<_> { Ok(ask(page, "#a", "state()")?["nodes"].as_array().map(Vec::len)) };
+        assert_eq!(nodes()?, Some(3));
+
+        page.script::<()>("deliver();")?;
+        page.within(&frame(page, "#a")?, Page::wait_for_rest)?;
+        assert_eq!(nodes()?, Some(3));
+        Ok(())
+    });
+}
