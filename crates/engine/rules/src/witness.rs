@@ -1,5 +1,6 @@
 //! Notes how the rules decide: which were asked, with which values, and what they answered.
 
+use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use recraft_i18n::t;
@@ -76,11 +77,17 @@ pub(crate) fn readable_term(at: EpochTerm) -> String {
 }
 
 /// Decides like other rules, and notes each question.
-#[derive(Debug)]
 pub struct Witness {
     changed: Option<Arc<ChangedRules>>,
     papers: Vec<ChangedRules>,
     asked: Mutex<Vec<RuleCall>>,
+}
+
+/// [`Rules`] requires this. A derived form would put the code that prints every call into the page, which never uses it.
+impl fmt::Debug for Witness {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("Witness")
+    }
 }
 
 impl Witness {

@@ -418,10 +418,16 @@ impl Rules for Notes {
 }
 
 /// The answers of a person for one message or timer. The rules of the run decide the rest.
-#[derive(Debug)]
 pub(crate) struct Answered {
     pub(crate) answers: Vec<Answer>,
     pub(crate) others: Option<Arc<dyn Rules>>,
+}
+
+/// It is not derived, for the same reason as that of [`Notes`].
+impl fmt::Debug for Answered {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("Answered")
+    }
 }
 
 impl Answered {
