@@ -245,20 +245,23 @@ fn a_page_from_the_disk_shows_its_figures_or_says_why_not() {
 }
 
 #[test]
-fn an_element_that_a_listener_moves_during_a_warning_has_one_frame() {
+fn an_element_that_a_listener_moves_during_a_warning_opens_one_frame() {
     in_each_browser(|page| {
         open(page, "moved-by-listener", "<div id=first></div><div id=second></div>")?;
-        page.script::<()>(
+        let frames: usize = page.script(
             "return customElements.whenDefined('recraft-lab').then(() => {
                 const lab = document.createElement('recraft-lab');
                 lab.id = 'a';
                 lab.setAttribute('preset', 'three');
                 lab.setAttribute('size', 'larg');
                 lab.addEventListener('recraft-error', () => document.querySelector('#second').append(lab), { once: true });
+                const changes = new MutationObserver(() => {});
+                changes.observe(lab, { childList: true });
                 document.querySelector('#first').append(lab);
+                return changes.takeRecords().flatMap((change) => [...change.addedNodes]).length;
             });",
         )?;
-        assert_eq!(page.all("#second iframe")?.len(), 1);
+        assert_eq!(frames, 1);
         frame(page, "#a")?;
         page.forget_reports()
     });
