@@ -176,6 +176,14 @@ fn step_through_events(page: &Page) -> Outcome {
     if page.all(".in-words")?.is_empty() {
         click(page, "#past-words")?;
     }
+    // The write came at a real time, so the nearest other event can be outside the diagram.
+    page.wait_until("another event in the list", || {
+        if !page.all(".in-words .told:not([aria-current])")?.is_empty() {
+            return Ok(true);
+        }
+        click(page, "#past-out")?;
+        Ok(false)
+    })?;
     moves(&|| page.script("document.querySelector('.in-words .told:not([aria-current])').click();"))
 }
 
