@@ -32,6 +32,9 @@ const LINKED_MAX: u64 = 2_000_000;
 const LINK_MAX: usize = 8_000;
 
 #[derive(Debug, Args)]
+#[command(after_help = "\
+The command puts your file into a copy of recraft-lab.html and opens that page in your browser, or in the program set in BROWSER. \
+With --output, it only saves the page, which you can then share.")]
 pub(crate) struct Options {
     /// A trace, a log, a scenario, or a name from `recraft list` (default: the lab with a new cluster)
     #[arg(value_name = "FILE")]

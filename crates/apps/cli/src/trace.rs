@@ -31,6 +31,13 @@ const PICTURE_EVENTS: usize = 50;
 const PICTURE_AFTER: usize = 5;
 
 #[derive(Debug, Args)]
+#[command(after_help = "\
+Exit status: 0 if no rule is broken, 1 if a rule is broken, 2 if a file cannot be read. With --experiment, it is 0 if the experiment \
+is printed and 2 if it is not, for example because --fault or --timers is needed.
+
+Examples:
+  recraft trace m1.log m2.log m3.log --timeline outage.svg
+  recraft trace m1.log m2.log m3.log --experiment > outage.scenario")]
 pub(crate) struct Options {
     /// The log of a Raft cluster, or one log for each machine; - is the standard input
     #[arg(required = true, value_name = "FILE")]
@@ -47,7 +54,7 @@ pub(crate) struct Options {
     /// Draw who was down when, with the causes of the outages; only for the logs of servers
     #[arg(long, value_name = "FILE.svg")]
     timeline: Option<PathBuf>,
-    /// Print the story and the whole timeline as a text for a post-mortem; only for the logs of servers
+    /// Print a summary and the whole timeline as text for a post-mortem; only for the logs of servers
     #[arg(long, conflicts_with_all = ["json", "quiet", "experiment"])]
     timeline_text: bool,
     /// Say what words in the log mean, such as "took the crown = leader"; you can repeat this option

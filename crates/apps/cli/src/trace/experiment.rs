@@ -18,7 +18,8 @@ pub(super) struct Options {
     /// Print an experiment that plays an outage of the log, for `recraft what-if -`
     #[arg(long, conflicts_with_all = ["json", "quiet"])]
     pub(super) experiment: bool,
-    /// Which outage: its number from 1, or the beginning of its time, such as 07:52:44 (default: the longest)
+    /// Which outage: its number from 1, or the beginning of its time, such as 07:52:44 (default: the longest that
+    /// can be simulated, preferably not one during cluster setup)
     #[arg(long, requires = "experiment", value_name = "WHICH")]
     outage: Option<String>,
     /// What happened to the leader, if the log does not show it

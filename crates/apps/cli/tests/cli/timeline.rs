@@ -102,8 +102,8 @@ fn a_log_without_times_has_no_timeline() {
 }
 
 #[test]
-fn the_first_page_for_engineers_says_what_its_log_gives() {
-    let page = std::fs::read_to_string(crate::root().join("docs/for-engineers.md")).expect("there is a page");
+fn the_page_about_outages_says_what_its_log_gives() {
+    let page = std::fs::read_to_string(crate::root().join("docs/outage.md")).expect("there is a page");
     let (_, rest) = page.split_once("```log\n").expect("the page has a log");
     let (lines, prose) = rest.split_once("```").expect("the log ends");
     let log = file("log-for-engineers", lines);

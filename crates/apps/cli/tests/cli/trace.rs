@@ -143,8 +143,8 @@ fn a_log_can_be_drawn_as_a_picture_animation_or_diagram() {
 #[test]
 fn the_example_log_on_each_page_can_be_read() {
     let mut examples = 0;
-    for page in ["logs.md", "logs/courses.md", "your-log.md"] {
-        let path = crate::root().join("docs").join(page);
+    for page in ["docs/outage.md", "docs/own-raft.md", "crates/analysis/trace/SYSTEMS.md"] {
+        let path = crate::root().join(page);
         let text = std::fs::read_to_string(&path).expect("a page");
         for example in text.split("```log\n").skip(1) {
             let example = file("log-of-a-page", example.split("```").next().unwrap_or_default());
@@ -155,7 +155,7 @@ fn the_example_log_on_each_page_can_be_read() {
             examples += 1;
         }
     }
-    assert!(examples >= 8, "{examples}");
+    assert!(examples >= 9, "{examples}");
 }
 
 #[test]
