@@ -56,9 +56,10 @@ fn reports_that_do_not_belong_together_are_refused() {
     refused(&["no-such-file.json"], "no-such-file.json: ");
 }
 
-/// The code blocks of this kind in `docs/exploring.md`.
+/// The code blocks of this kind in `crates/engine/search/README.md`.
 fn blocks(kind: &str) -> Vec<String> {
-    let text = std::fs::read_to_string(root().join("docs/exploring.md")).expect("there is a page");
+    let page = root().join("crates/engine/search/README.md");
+    let text = std::fs::read_to_string(page).expect("there is a page");
     let opening = format!("```{kind}\n");
     text.split(&opening).skip(1).filter_map(|rest| Some(rest.split_once("\n```")?.0.to_owned())).collect()
 }
