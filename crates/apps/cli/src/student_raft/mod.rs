@@ -36,7 +36,7 @@ Examples:
   recraft test -- go test -run 3B            earlier labs, and other courses that use labrpc
   recraft test -- python3 raft.py            a program that speaks Maelstrom's protocol
 
-Exit status: that of the course's tests if they fail. If not: 1 if a rule is broken, 2 after a crash or a data race
+Exit status: that of the course's tests if they fail. If not: 1 if a rule is broken, 2 after a crash or a data race \
 or if anything was not tested, and otherwise 0.
 Ask your course whether it allows such help.")]
 pub(crate) struct Options {
