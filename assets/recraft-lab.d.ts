@@ -1,6 +1,9 @@
-// The types of <recraft-lab> and of the messages that it exchanges with its frame. docs/embedding-api.md says what they mean.
+// The types of <recraft-lab> and of the messages that it exchanges with its frame. docs/embedding.md has an introduction.
 
-/** The message API, version 1. Times are in simulated milliseconds. */
+/**
+ * The message API, version 1. Times are in simulated milliseconds. Each request does the same as the method of {@link RecraftLab}.
+ * A request that fails changes nothing. The limits are 65,536 characters per scenario, 10 million per log and 1,000 bytes per command.
+ */
 export type Request =
   | ({ type: "load"; ms?: number; play?: boolean } & What)
   | { type: "play"; speed?: number }
@@ -8,6 +11,7 @@ export type Request =
   | { type: "speed"; speed: number }
   | { type: "seek"; ms: number }
   | { type: "step"; to?: Step }
+  /** Goes to this {@link Clock.position}, and animates the last step when it moves forward. The state has the new position immediately. */
   | { type: "position"; to: number }
   | { type: "command"; line: string }
   | { type: "until"; line: string }
@@ -15,21 +19,38 @@ export type Request =
   | { type: "events"; level: Level }
   | { type: "theme"; theme: "auto" | "light" | "dark" | "contrast" };
 
-/** What the lab can load. A link is a whole address, or only the part after its `#`. Without `ms`, the lab shows the moment of the link. */
+/**
+ * What the lab can load. `code` is the text of a scenario. A link is a whole URL, or only the part after its `#`. Without `ms`, the lab shows
+ * the moment of the link.
+ *
+ * `trace` is the text of a Raft cluster's log. The methods and events also work for a log, with these differences:
+ * - Many logs lack timestamps, so the lab places events 10 ms apart, starting at 0 ms.
+ * - `until` accepts these conditions, with the log's node names: "a1 leads", "a1 follows", "a1 is a candidate", "a1 is a pre-candidate",
+ *   "a1 is up", "a1 is down", "c1 has a leader", "violation" and "line 120".
+ * - `command` fails with `impossible`, because a log cannot be changed.
+ * - The {@link State} has `line`, `text` and `notices`.
+ */
 export type What = { preset: Preset; seed?: number } | { scenario: string } | { code: string } | { link: string } | { trace: string };
 
 export type Preset = "three" | "five" | "seven" | "figure-3" | "five-by-five" | "ten-by-ten" | "hundred";
 
-/** `caption` and `caption-back` go to the next and the previous caption of a scenario. A number goes to this caption, counted from 1. */
+/**
+ * `milestone` goes to the next important event. `caption` and `caption-back` go to the next and the previous caption of a scenario.
+ * A number goes to this caption, counted from 1, and 0 goes to the beginning.
+ */
 export type Step = "next" | "back" | "milestone" | "start" | "caption" | "caption-back" | number;
 
 /** Which events the lab reports without a request. */
 export type Level = "none" | "milestones" | "all";
 
-/** A message to the frame. */
+/** A message to the frame, for pages without the element. The lab accepts messages only from its parent page and its opener. */
 export type ToLab = { recraft: 1; id?: number | string } & Request;
 
-/** A message from the frame. */
+/**
+ * A message from the frame. An `answer` has the `id` of its request, and the request's type in `to`. `clock` and `events` come only on request.
+ * `pressed` follows a click outside the frame's text fields, and `failed` means that the simulator cannot start. `words` has the element's
+ * translated labels, and `moment` the playback state.
+ */
 export type FromLab = { recraft: 1 } & (
   | { type: "ready" }
   | { type: "pressed" }
@@ -44,10 +65,27 @@ export type FromLab = { recraft: 1 } & (
   | { type: "answer"; id: number | string | null; to: string; ok: false; error: { code: Code; message: string } }
 );
 
+/**
+ * Why a request or a figure has failed.
+ * - `version`: `recraft` is not 1.
+ * - `type`: the type is unknown.
+ * - `field`: a field is missing or invalid.
+ * - `too-long`: a string is too long.
+ * - `too-many`: there were more than 200 messages in a burst or 100 per second, or a `command` came before the previous one was answered.
+ * - `too-far`: the time is past the log's end or more than one simulated minute past `headMs`, or the caption or position does not exist.
+ * - `unknown`: no built-in scenario has that name.
+ * - `impossible`: the request cannot be carried out in this run.
+ * - `scenario`: the scenario or command contains an error.
+ * - `link`: the link is incomplete, damaged, too long or from a newer lab, or another `load` interrupted it.
+ * - `trace`: the log cannot be read.
+ * - `file`: the scenario in `href` cannot be loaded.
+ * - `frame`: the lab's URL is wrong or blocked, or the site has only films and no simulator.
+ */
 export type Code =
   "version" | "type" | "field" | "too-long" | "too-many" | "too-far" | "unknown" | "impossible" | "scenario" | "link" | "trace" | "file" | "frame";
 
 export interface Clock {
+  /** The current time. */
   ms: number;
   /** How far the run has been played. */
   headMs: number;
@@ -59,9 +97,12 @@ export interface Clock {
   held: boolean;
   /** Simulated seconds in a real second. */
   speed: number;
-  /** How far the reader is on the way through the captions, counted from 0. It is `null` while the run loads. */
+  /**
+   * How far the reader has come, counted from 0. Every caption, question, answer and solution of a challenge counts, including those on
+   * optional detours. It is 0 if the run does not stop at captions, and `null` while the run loads.
+   */
   position: number | null;
-  /** Where this way ends. It is 0 if no captions wait for the reader. */
+  /** The highest `position`. It is 0 or `null` in the same cases. */
   lastPosition: number | null;
 }
 
@@ -105,8 +146,10 @@ export interface Node {
 
 /** Use `name`, `node`, `term` and the other fields to find events. `text` is in the reader's language. */
 export interface LabEvent {
+  /** The number of the event. */
   seq: number;
   ms: number;
+  /** Its group in the lab's list of events. */
   kind: "election" | "log" | "commit" | "members" | "split" | "merge" | "catch-up" | "client" | "fault" | "check";
   name: EventName;
   /** The node that the event is about. */
@@ -116,7 +159,9 @@ export interface LabEvent {
   term: number | null;
   client: string | null;
   text: string;
+  /** Whether the event is important. */
   milestone: boolean;
+  /** All nodes that are involved. */
   nodes: string[];
   cluster: string | null;
 }
@@ -158,7 +203,10 @@ export interface LabEventMap {
   "recraft-ready": CustomEvent<Record<string, never>>;
   "recraft-clock": CustomEvent<Clock>;
   "recraft-event": CustomEvent<LabEvent>;
-  /** The lab cannot be shown, or the run does not go as its scenario expects. The element shows the same message. */
+  /**
+   * The lab cannot be shown, or the run does not go as its scenario expects. The element shows the same message. After a failed `expect` line or
+   * a rejected command, the lab shows what actually happened, and the message has the line and the reason.
+   */
   "recraft-error": CustomEvent<{ code?: Code; message: string }>;
 }
 
@@ -199,17 +247,25 @@ export interface LabAttributes {
   title?: string;
 }
 
-/** `<recraft-lab>`. Every method returns the state after it, or fails with a {@link LabError}. */
+/**
+ * `<recraft-lab>`. Every method returns the state after it, or fails with a {@link LabError}. While the chart of an experiment is showing,
+ * only `load` has a visible effect.
+ */
 export interface RecraftLab extends HTMLElement {
+  /** Resolves when the simulator has started. */
   readonly ready: Promise<void>;
+  /** Sends any request, such as `{ type: "position", to: 3 }`. */
   ask(message: Request): Promise<State>;
   load(what: What & { ms?: number; play?: boolean }): Promise<State>;
+  /** Like **Play**, this releases the messages and timers that a scenario leaves on hold, but does not undo your own `hold everything`. */
   play(speed?: number): Promise<State>;
   pause(): Promise<State>;
   setSpeed(speed: number): Promise<State>;
   seek(ms: number): Promise<State>;
   step(to?: Step): Promise<State>;
+  /** Runs one line of the scenario language at the current time. */
   command(line: string): Promise<State>;
+  /** Plays until the condition is true, for at most 10 simulated seconds unless it has another limit, such as `within 5s`. */
   until(condition: string): Promise<State>;
   state(): Promise<State>;
   events(level?: Level): Promise<State>;

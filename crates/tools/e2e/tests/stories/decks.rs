@@ -8,7 +8,7 @@ use recraft_film::{Request, draw};
 use xtask::project;
 
 use super::host::{ask, frame, lab, open};
-use super::manual::{blocks, recipe};
+use super::manual::{blocks, recipe_details};
 
 const QUESTION: &str = "recraft scenario 1\nnodes 3\nsay \"One.\"\nn1 times out\nuntil n1 leads\nsay \"Two.\"\n\
     ask \"Who leads?\" answer \"The first node.\"\nsay \"Last.\"";
@@ -226,8 +226,8 @@ fn a_click_in_a_figure_gives_the_keys_to_its_deck() {
 fn a_figure_that_a_script_controls_does_not_step_twice() {
     in_each_browser(|page| {
         let figure = figure("a", QUESTION);
-        let fragments = blocks(recipe("reveal.js"), "html");
-        let scripts = blocks(recipe("reveal.js"), "js");
+        let fragments = blocks(recipe_details("reveal.js"), "html");
+        let scripts = blocks(recipe_details("reveal.js"), "js");
         let slide = format!("{figure}{}", fragments[fragments.len() - 1]);
         let script = format!("const lab = document.querySelector('#a');\n{}", scripts[1]);
         show(page, folder_of(page, "recipe")?, &deck(&slide), &script)?;

@@ -11,7 +11,7 @@ use xtask::project;
 use super::host::{ask, frame, lab, open};
 
 const EMBEDDING: &str = include_str!("../../../../../docs/embedding.md");
-const API: &str = include_str!("../../../../../docs/embedding-api.md");
+const FIGURES: &str = include_str!("../../../../embed/figure/README.md");
 pub(super) const RECIPES: &str = include_str!("../../../../../docs/recipes.md");
 pub(super) const FOR_AUTHORS: &str = include_str!("../../../../../docs/for-authors.md");
 const PACKAGE: &str = include_str!("../../../../../npm/README.md");
@@ -19,16 +19,38 @@ const PACKAGE: &str = include_str!("../../../../../npm/README.md");
 /// What stands for the address of the lab.
 pub(super) const LAB: &str = "https://lab.example/";
 
+/// How the frame that shows the single file begins.
+const FROM_THE_DISK: &str = "<iframe src=\"recraft-lab.html?embed=1";
+
 /// The code blocks of a language.
 pub(super) fn blocks<'a>(text: &'a str, language: &str) -> Vec<&'a str> {
     let fence = format!("\n```{language}\n");
     text.split(&fence).skip(1).filter_map(|rest| Some(rest.split_once("\n```")?.0)).collect()
 }
 
+/// The code blocks that a text shows with their fences, as an author writes them.
+pub(super) fn blocks_with_fences(text: &str) -> Vec<&str> {
+    text.split("\n````text\n").skip(1).filter_map(|rest| Some(rest.split_once("````")?.0)).collect()
+}
+
+/// The scenario that authors write in their tutorial.
+pub(super) fn first_scenario() -> &'static str {
+    blocks(FOR_AUTHORS, "recraft size=medium step=1")[0]
+}
+
+fn section(page: &'static str, heading: &str) -> &'static str {
+    let (_, rest) = page.split_once(&format!("\n## {heading}\n")).expect("there is such a heading");
+    rest.split("\n## ").next().unwrap_or(rest)
+}
+
 /// The part of the recipes below a heading.
 pub(super) fn recipe(heading: &str) -> &'static str {
-    let (_, rest) = RECIPES.split_once(&format!("\n## {heading}\n")).expect("there is such a recipe");
-    rest.split("\n## ").next().unwrap_or(rest)
+    section(RECIPES, heading)
+}
+
+/// What the README of the npm package adds to a recipe.
+pub(super) fn recipe_details(heading: &str) -> &'static str {
+    section(PACKAGE, heading)
 }
 
 /// Each figure of the page shows a cluster, and no error.
@@ -46,10 +68,23 @@ fn expect_runs(page: &Page) -> Outcome {
 }
 
 #[test]
+fn share_has_the_block_of_the_tutorial() {
+    in_each_browser(|page| {
+        page.open_as_is("")?;
+        for control in ["#examples-button", "#to-shelf-runbooks", "#figure-lose-a-zone"] {
+            page.find(control)?.click()?;
+            page.wait_for_rest()?;
+        }
+        assert_eq!(page.find("#code-block")?.value()?, blocks_with_fences(FOR_AUTHORS)[0]);
+        Ok(())
+    });
+}
+
+#[test]
 fn one_file_and_one_line_make_a_figure_from_the_disk() {
     in_each_browser(|page| {
-        let line = blocks(EMBEDDING, "html")[0];
-        assert!(line.contains("\"recraft-lab.html?embed=1"), "{line}");
+        let line = blocks(EMBEDDING, "html").into_iter().find(|html| html.starts_with(FROM_THE_DISK));
+        let line = line.expect("the manual has such a frame");
         let folder = bundle::folder().join(page.browser().to_string());
         fs::create_dir_all(&folder).or_fail("the folder cannot be made")?;
         let lab = bundle::document(&recraft_e2e::tested_page())?;
@@ -65,10 +100,10 @@ fn one_file_and_one_line_make_a_figure_from_the_disk() {
 #[test]
 fn each_figure_of_the_manual_shows_its_run() {
     in_each_browser(|page| {
-        let all =
-            [&blocks(EMBEDDING, "html")[1..], &blocks(RECIPES, "html"), &blocks(PACKAGE, "html")].concat();
-        let figures: Vec<&str> = all
+        let figures: Vec<&str> = [EMBEDDING, FIGURES, RECIPES, PACKAGE]
             .into_iter()
+            .flat_map(|text| blocks(text, "html"))
+            .filter(|html| !html.starts_with(FROM_THE_DISK))
             .filter(|html| html.contains("<recraft-lab") || html.contains("<iframe"))
             .collect();
         assert!(figures.len() >= 5, "{figures:?}");
@@ -85,7 +120,7 @@ fn the_script_of_the_manual_controls_a_lab() {
     in_each_browser(|page| {
         open(page, "manual-api", "<recraft-lab preset=three></recraft-lab>")?;
         frame(page, "recraft-lab")?;
-        let script = blocks(API, "js")[0];
+        let script = blocks(EMBEDDING, "js")[0];
         let down: usize = page.script(&format!(
             "const console = {{ log() {{}} }};
              return (async () => {{ {script}\n return (await lab.state()).nodes.filter((node) => !node.up).length; }})();"
@@ -116,7 +151,8 @@ fn present(page: &Page, slides: &str, scripts: &[&str]) -> Outcome {
 fn slides_and_a_lab_control_each_other() {
     const FIGURE: &str = "<recraft-lab preset=three seed=3></recraft-lab>";
     in_each_browser(|page| {
-        let (html, scripts) = (blocks(recipe("reveal.js"), "html"), blocks(recipe("reveal.js"), "js"));
+        let (html, scripts) =
+            (blocks(recipe_details("reveal.js"), "html"), blocks(recipe_details("reveal.js"), "js"));
         let slides = format!("<section>A</section><section>{FIGURE}</section><section id=last>B</section>");
         present(page, &slides, &scripts[..1])?;
         page.script::<()>("Reveal.next();")?;

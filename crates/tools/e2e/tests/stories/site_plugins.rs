@@ -11,7 +11,7 @@ use xtask::process::{command, run_aside};
 use xtask::project;
 
 use super::host::{frame, lab};
-use super::manual::{LAB, blocks, recipe};
+use super::manual::{LAB, blocks, recipe, recipe_details};
 use super::sites::{
     ASTRO, CAPTIONS, DOCUSAURUS, LOADED, built_in, expect_film, from_pip, in_film, install, next_page, npx,
     open_own_figure, sources, wait_for_caption, with_copied_lab, write,
@@ -84,7 +84,7 @@ fn mkdocs_finds_each_block_with_and_without_superfences() {
 #[ignore = "needs site generators: `cargo xtask test sites`"]
 fn zensical_builds_the_same_site() {
     let settings = SETTINGS
-        .replace("markdown_extensions:", blocks(recipe("Zensical"), "yaml")[0])
+        .replace("markdown_extensions:", blocks(recipe_details("Zensical"), "yaml")[0])
         .replace("navigation.instant", "navigation.top");
     in_each_browser(|page| {
         let folder = with_copied_lab("mkdocs", "zensical", "docs/lab")?;

@@ -18,7 +18,7 @@ use xtask::process::{cargo_natively, command, run_aside};
 use xtask::{page::Form, project};
 
 use super::host::{ask, frame, lab, open};
-use super::manual::{FOR_AUTHORS, LAB, blocks, recipe};
+use super::manual::{FOR_AUTHORS, LAB, blocks, blocks_with_fences, first_scenario, recipe};
 
 /// Copies the sources of a site into an empty folder beside the installed generator, where Node looks for it. The
 /// tests run in several browsers at the same time, and each needs its own copy.
@@ -209,18 +209,44 @@ fn the_commands_of_the_npm_package_work() -> Outcome {
 }
 
 #[test]
-fn the_steps_for_authors_give_a_film() {
+#[ignore = "needs site generators: `cargo xtask test sites`"]
+fn the_steps_for_authors_give_two_films() {
+    const ICON: &str = "---\nhead: [[link, { rel: icon, href: 'data:,' }]]\n---\n\n";
     in_each_browser(|page| {
-        let folder = sources("bundlers", "authors")?;
+        let folder = sources("vitepress", "authors")?;
+        let figures = blocks_with_fences(FOR_AUTHORS);
+        write(
+            &folder,
+            &[
+                (".vitepress/config.mjs", blocks(FOR_AUTHORS, "js")[0]),
+                ("index.md", &format!("{ICON}{}", figures[0])),
+                ("own.md", &format!("{ICON}{}", figures[1])),
+            ],
+        )?;
+        let vitepress = ("vitepress/bin/vitepress.js", &["build"][..]);
+        let site = built_in(&folder, "vitepress", vitepress, ".vitepress/dist")?;
+        page.go_to(&site.url())?;
+        expect_film(page, "recraft-lab", &["No zone has a majority", "Two servers are down"])?;
+        page.go_to(&format!("{}own.html", site.url()))?;
+        expect_film(page, "recraft-lab", &["It takes all writes.", "is down.", "have elected a new primary."])
+    });
+}
+
+#[test]
+fn the_recipe_for_plain_html_gives_a_film() {
+    in_each_browser(|page| {
+        let folder = sources("bundlers", "plain-html")?;
         install(&folder)?;
-        let commands = blocks(FOR_AUTHORS, "sh");
-        run_aside(&mut npx(&folder, commands[0]))?;
-        write(&folder, &[("crash.scenario", blocks(FOR_AUTHORS, "recraft text")[0])])?;
-        let film = commands[1].strip_suffix(" > element.txt").expect("the element goes into a file");
+        let (copy, film) =
+            blocks(recipe("Plain HTML"), "sh")[0].split_once('\n').expect("there are two commands");
+        run_aside(&mut npx(&folder, copy))?;
+        write(&folder, &[("crash.scenario", first_scenario())])?;
+        let film = film.strip_suffix(" > element.txt").expect("the element goes into a file");
         let printed = npx(&folder, film).output().or_fail("Node does not start")?;
         assert!(printed.status.success(), "{}", String::from_utf8_lossy(&printed.stderr));
         let figure = format!("<link rel=icon href='data:,'>{}", String::from_utf8_lossy(&printed.stdout));
-        let html = blocks(FOR_AUTHORS, "html")[0].replace("<!-- Paste the element here. -->", &figure);
+        let html =
+            blocks(recipe("Plain HTML"), "html")[0].replace("<!-- Paste the element here. -->", &figure);
         write(&folder, &[("index.html", &html)])?;
         let site = Site::new(folder).start(0)?;
         page.go_to(&site.url())?;
@@ -411,8 +437,7 @@ fn a_code_block_is_a_figure_in_hugo() {
     in_each_browser(|page| {
         let folder = sources("hugo", "hugo")?;
         install(&folder)?;
-        let (_, rest) = recipe("Hugo").split_once("````text\n").expect("the recipe has a block");
-        let (block, _) = rest.split_once("````").expect("the block ends");
+        let block = blocks_with_fences(recipe("Hugo"))[0];
         write(
             &folder,
             &[("content/own.md", block), ("content/own.es.md", block), ("content/new.md", block)],
@@ -445,7 +470,7 @@ fn the_recipe_for_sphinx_works() {
     in_each_browser(|page| {
         let folder = sources("sphinx", "sphinx")?;
         install(&folder)?;
-        write(&folder, &[("crash.scenario", blocks(FOR_AUTHORS, "recraft text")[0])])?;
+        write(&folder, &[("crash.scenario", first_scenario())])?;
         let (copy, film) =
             blocks(recipe("Sphinx"), "sh")[0].split_once('\n').expect("there are two commands");
         run_aside(&mut npx(&folder, copy))?;

@@ -44,7 +44,7 @@ fn build(test: &str, name: &str) -> Outcome<PathBuf> {
     Ok(folder)
 }
 
-/// Edits the page as `docs/hosting.md` describes.
+/// Edits the page as the notes on hosting in `npm/README.md` describe.
 fn edit(folder: &Path, note: &str) -> Outcome {
     let script = format!("<script async src=\"results.js\" data-note=\"{note}\"></script></head>");
     replace_in(&folder.join("index.html"), "</head>", &script)?;

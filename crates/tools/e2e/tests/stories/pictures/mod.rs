@@ -19,7 +19,7 @@ use recraft_e2e::{Look, Outcome, Page, Size, in_each_browser_as, key};
 
 use self::screenshot::Screenshot;
 use crate::lanes::middle;
-use crate::manual::{FOR_AUTHORS, blocks};
+use crate::manual::{blocks, first_scenario};
 use crate::{back_row, board, films, lecture, log_timeline};
 
 const FAILURES: &str = include_str!("../../../../../../docs/failures.md");
@@ -173,7 +173,7 @@ fn an_engineer_sees_who_was_down() {
 #[test]
 fn an_author_gets_a_film() {
     in_window(720, 720, |page| {
-        films::open_at_first_caption(page, "screenshot", blocks(FOR_AUTHORS, "recraft text")[0])?;
+        films::open_at_first_caption(page, "screenshot", first_scenario())?;
         let [_, margin, width, height] = page.find("recraft-lab")?.place()?;
         page.resize(Size { name: "figure", width: width as u32, height: (height + 2.0 * margin) as u32 })?;
         page.script::<()>("document.documentElement.style.overflow = 'hidden';")?;
