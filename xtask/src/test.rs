@@ -25,7 +25,7 @@ pub enum Part {
     Native,
     /// The native tests that take a second or more. The longest ones play only a sample of their runs
     Slow,
-    /// Run files and the output of `recraft run --json`, against their schemas
+    /// Run files, traces and the JSON output of each command, against their schemas
     Schemas,
     /// `recraft test` with programs in Go and Python, and the hook for MkDocs
     Programs,

@@ -26,6 +26,11 @@ use crate::{interrupt, link, report};
 const PATIENCE: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Args)]
+#[command(after_help = "\
+Exit status: 0 if every scenario passed, 1 if an expectation, a command or an `until` line failed or an unexpected safety \
+violation occurred, 2 if a file is unreadable or invalid, or the options are wrong, 130 if interrupted before anything failed.
+If you pass several files, all of them are played, and the highest status (0, 1 or 2) is returned.
+A link or a run file is played to its last command or to the moment that it shows, whichever is later.")]
 pub(crate) struct Options {
     /// The scenarios, links to the lab, or run files in JSON; - is the standard input
     #[arg(required = true, value_name = "FILE")]

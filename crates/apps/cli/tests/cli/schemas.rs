@@ -1,12 +1,14 @@
-//! The output of `run --json` and run files follow their schemas. `cargo xtask test schemas` runs these tests.
+//! The JSON output of each command, run files and traces follow their schemas, and the schemas describe every field.
+//! `cargo xtask test schemas` runs these tests.
 
 use recraft_history::Moment;
 use recraft_scenario::library::{Entry, library};
 use recraft_share::file::{RunFile, write};
 use serde_json::Value;
 
+use crate::grade::{SOLVED, code, folder, work};
 use crate::json::documents;
-use crate::{file, node_names, scenarios_in, schema_of};
+use crate::{err, file, node_names, out, recraft, root, scenarios_in, schema_of};
 
 /// The scenarios of the library do not use all commands.
 const RARE_COMMANDS: &str = r#"recraft scenario 1
@@ -32,6 +34,21 @@ n2 skips its next no-op
 decide at merge timer of n3: alone no
 until n1 sends append to n2
 decide append to n2: keep 1
+"#;
+
+/// Its cases recover, never recover, and cannot be carried out.
+const EXPERIMENT: &str = r#"recraft scenario 1
+nodes 3
+seeds 100
+until c1 has a leader
+measure time until c1 has a leader within 2s
+vary "Fault"
+  case "leader" crash the leader of c1
+  case "all" crash n1 n2 n3
+  case "none" restart n1
+end
+observed 200ms
+also observed 100ms to 300ms
 "#;
 
 fn run_files() -> Vec<RunFile> {
@@ -145,4 +162,182 @@ fn a_run_file_with_names_matches_the_schema() {
     strict(&mut schema);
     let document: Value = serde_json::from_str(&node_names::run_file("n1 \"ada\"")).expect("it is JSON");
     assert!(jsonschema::is_valid(&schema, &document));
+}
+
+/// The commands that have `--json`, each with the name of its schema.
+const OUTPUTS: [(&str, &str); 9] = [
+    ("run", "run"),
+    ("what-if", "what-if"),
+    ("explore", "explore"),
+    ("trace", "trace-verdict"),
+    ("test", "test"),
+    ("grade", "grade"),
+    ("compare", "compare"),
+    ("figure-5", "figure-5"),
+    ("combine", "explore"),
+];
+
+/// Adds the fields of a schema that have no description to the list.
+fn find_undescribed(schema: &Value, found: &mut Vec<String>) {
+    if let Some(fields) = schema["properties"].as_object() {
+        let undescribed = fields.iter().filter(|(_, field)| !field["description"].is_string());
+        found.extend(undescribed.map(|(name, _)| name.clone()));
+    }
+    let parts = schema.as_object().into_iter().flat_map(serde_json::Map::values);
+    for part in parts.chain(schema.as_array().into_iter().flatten()) {
+        find_undescribed(part, found);
+    }
+}
+
+/// Asserts that a text has JSON documents, and that all match the schema without extra fields. Returns the first one.
+fn validated(format: &str, text: &str) -> Value {
+    let mut schema = schema_of(format);
+    strict(&mut schema);
+    let validator = jsonschema::validator_for(&schema).expect("the schema is one");
+    let mut documents = Vec::new();
+    for document in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
+        let document = document.expect("it is JSON");
+        let errors: Vec<String> = validator
+            .iter_errors(&document)
+            .take(3)
+            .map(|error| format!("{} {error}", error.instance_path()))
+            .collect();
+        assert!(errors.is_empty(), "{format}.schema.json: {errors:#?}");
+        documents.push(document);
+    }
+    documents.into_iter().next().expect("there is a document")
+}
+
+/// Runs a command with `--json`, and validates its output. Returns the first document.
+fn validated_output(command: &str, arguments: &[&str]) -> Value {
+    let (_, format) = OUTPUTS.into_iter().find(|(name, _)| *name == command).expect("it has a schema");
+    let mut all = vec![command, "--json"];
+    all.extend_from_slice(arguments);
+    let output = recraft(&all);
+    assert!(!output.stdout.is_empty(), "{all:?}: {}", err(&output));
+    validated(format, &out(&output))
+}
+
+#[test]
+fn every_command_with_json_output_has_a_schema() {
+    let help = out(&recraft(&["--help"]));
+    let mut commands: Vec<&str> = help
+        .lines()
+        .filter_map(|line| line.strip_prefix("  ")?.split(' ').next())
+        .filter(|command| command.starts_with(char::is_alphabetic))
+        .collect();
+    commands.retain(|command| {
+        out(&recraft(&[*command, "--help"])).lines().any(|line| line.trim_start().starts_with("--json"))
+    });
+    commands.sort_unstable();
+    let mut described = OUTPUTS.map(|(command, _)| command);
+    described.sort_unstable();
+    assert_eq!(commands, described);
+}
+
+#[test]
+fn every_schema_describes_its_fields_and_is_linked_from_the_manual() {
+    let page = std::fs::read_to_string(root().join("docs/formats.md")).expect("there is a page");
+    for format in OUTPUTS.map(|(_, format)| format).into_iter().chain(["run-file", "trace"]) {
+        let schema = schema_of(format);
+        assert!(jsonschema::meta::is_valid(&schema), "{format}");
+        let mut undescribed = Vec::new();
+        find_undescribed(&schema, &mut undescribed);
+        assert!(undescribed.is_empty(), "{format}: {undescribed:?}");
+        assert!(page.contains(&format!("]({format}.schema.json)")), "{format}");
+    }
+}
+
+#[test]
+fn the_results_of_experiments_match_their_schema() {
+    let experiment = file("schema-experiment", EXPERIMENT);
+    let result = validated_output("what-if", &[&experiment]);
+    assert!(result["observed"]["standing"].is_string());
+    assert_eq!(result["cases"][1]["runs"][0]["time_until_us"], "never");
+    assert_eq!(result["cases"][2]["runs"][0]["applied"], false);
+    let other = file("schema-other-program", &format!("{EXPERIMENT}observed in \"Consul\"\n"));
+    assert!(validated_output("what-if", &[&other, "--seeds", "2"])["no_verdict"].is_string());
+}
+
+#[test]
+fn the_verdicts_on_logs_match_their_schema() {
+    for log in scenarios_in("crates/analysis/trace/tests/samples") {
+        validated_output("trace", &[log.to_str().expect("a path")]);
+    }
+    assert_eq!(validated_output("trace", &["docs/sample-trace.jsonl"])["rules"][0]["result"], "broken");
+    let damaged =
+        file("schema-damaged-trace", "{\"node\":\"n1\",\"event\":\"crash\"}\n{\"event\":\"crash\"}\n");
+    assert!(validated_output("trace", &[&damaged])["dropped"].is_object());
+    for name in ["etcd-3", "etcd-3-frozen-follower"] {
+        let files = scenarios_in(&format!("crates/analysis/trace/tests/real/logs/{name}"));
+        let logs: Vec<&str> =
+            files.iter().filter_map(|path| path.to_str()).filter(|path| path.contains(".log")).collect();
+        assert!(validated_output("trace", &logs)["timelines"][0].is_object(), "{name}");
+    }
+}
+
+#[test]
+fn the_traces_that_the_lab_writes_match_their_schema() {
+    let written = file("schema-trace", "");
+    assert!(recraft(&["run", "--quiet", "--trace", &written, "figure-8"]).status.success());
+    for path in [written.as_str(), "docs/sample-trace.jsonl", "docs/sample-recording.jsonl"] {
+        validated("trace", &std::fs::read_to_string(root().join(path)).expect("there is a trace"));
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn the_reports_on_programs_match_their_schema() {
+    // Each node acts as the leader of term 1.
+    const LEADER: &str = r#"read -r init
+me=$(echo "$init" | sed 's/.*"node_id":"\([^"]*\)".*/\1/')
+send() { echo "{\"src\":\"$me\",\"dest\":\"$1\",\"body\":{$2}}"; }
+send c0 '"type":"init_ok","in_reply_to":1'
+for peer in n1 n2 n3; do
+  [ $peer = $me ] || send $peer '"type":"append_entries","term":1,"prev_log_index":0,"prev_log_term":0,"entries":[],"leader_commit":0'
+done
+cat > /dev/null"#;
+    let traces = folder("schema-programs").display().to_string();
+    let report = |script: &str| {
+        let arguments =
+            ["--out", traces.as_str(), "--only", "late-append", "--patience", "3s", "--", "sh", "-c", script];
+        validated_output("test", &arguments)
+    };
+    assert!(report("exit 3")["trouble"].is_string());
+    // On a busy machine, the nodes can be too slow for one attempt.
+    assert!((0..10).any(|_| report(LEADER)["tests"][0]["findings"][0]["rule"] == "one-leader"));
+}
+
+#[test]
+fn the_summaries_of_searches_match_their_schema() {
+    let report = file("schema-report", "");
+    assert_eq!(validated_output("explore", &["--runs", "1", "--report", &report])["runs"], 1);
+    assert_eq!(validated_output("combine", &[&report])["runs"], 1);
+    let failing = validated_output("explore", &["--runs", "3", "--mistake", "majority-off-by-one"]);
+    assert_ne!(failing["failed_seeds"], "");
+}
+
+#[test]
+fn comparisons_match_their_schemas() {
+    let small = ["--seeds", "1", "--clients", "1", "--pause", "500", "--data", "0"];
+    assert!(validated_output("compare", &small)["runs"][0]["took_us"].is_u64());
+    // The manager cannot start the nodes before the run ends.
+    let slow =
+        ["split", "--seeds", "1", "--clients", "1", "--pause", "500", "--bandwidth", "0", "--start", "60000"];
+    assert!(validated_output("compare", &slow)["runs"][1]["took_us"].is_null());
+    validated_output("figure-5", &["--sizes", "3"]);
+}
+
+#[test]
+fn marks_match_their_schema() {
+    let marks = |text: &str| {
+        let hand_ins = folder("schema-marks").join("codes.txt");
+        std::fs::write(&hand_ins, text).expect("it can be written");
+        validated_output("grade", &["stop-a-cluster", hand_ins.to_str().expect("a path")])
+    };
+    let ada = code("Ada", vec![work("stop-a-cluster", SOLVED)]);
+    let ben = code("Ben", vec![work("stop-a-cluster", "crash n1\nafter 2s")]);
+    assert_eq!(marks(&ada)["score"], 1);
+    assert!(marks(&format!("{ada}\n\n{ben}\n")).is_array());
+    assert_eq!(marks("no code")["score"], 0);
 }
