@@ -18,9 +18,24 @@ export const FROM_DISK =
 /** @param {HTMLElement} element */
 const isSandboxed = (element) => flag(element, "sandbox") !== null;
 
+/** Where the author or the site says that the lab is. @param {HTMLElement} element */
+const labLocation = (element) => element.getAttribute("src") || siteSimulator() || SCRIPT_URL || ".";
+
+/** The URL of the lab's page for frames, or `null` if its location is not a valid URL. @param {HTMLElement} element */
+export const labUrl = (element) => {
+  try {
+    return new URL("embed.html", new URL(labLocation(element), document.baseURI));
+  } catch {
+    return null;
+  }
+};
+
 /** @param {HTMLElement} element */
+export const invalidLabUrl = (element) => `“${labLocation(element)}” is not a valid URL. Set src to the URL of a hosted lab, or remove it.`;
+
+/** The frame's URL with the element's options. It requires a valid `labUrl`. @param {HTMLElement} element */
 export const frameUrl = (element) => {
-  const url = new URL("embed.html", new URL(element.getAttribute("src") || siteSimulator() || SCRIPT_URL || ".", document.baseURI));
+  const url = labUrl(element);
   const query = url.searchParams;
   const link = partsOf(element.getAttribute("link"));
   for (const [name, value] of link.options) query.set(name, value);
@@ -44,7 +59,8 @@ export const frameUrl = (element) => {
 /** Everything that the author has written about the lab, as one string. If it changes, the lab starts again. @param {HTMLElement} element */
 export const settingsOf = (element) => {
   const written = ["code", "href", "trace", "at", "film"].map((name) => element.getAttribute(name));
-  return JSON.stringify([frameUrl(element), flag(element, "sandbox"), ...written, scenarioInside(element)?.textContent]);
+  const url = labUrl(element) ? frameUrl(element) : labLocation(element);
+  return JSON.stringify([url, flag(element, "sandbox"), ...written, scenarioInside(element)?.textContent]);
 };
 
 /** Makes a frame that does not load anything yet. @param {HTMLElement} element @param {URL} url @param {string} height */

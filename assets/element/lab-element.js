@@ -5,7 +5,7 @@ import { DeckSteps } from "./deck.js";
 import { FigureFilm } from "./figure-film.js";
 import { allowsFilm } from "./film-wish.js";
 import { errorOf, FrameConnection } from "./frame-connection.js";
-import { DEFAULT_TITLE, frameUrl, FROM_DISK, makeFrame, packedPage, settingsOf } from "./frame.js";
+import { DEFAULT_TITLE, frameUrl, FROM_DISK, invalidLabUrl, labUrl, makeFrame, packedPage, settingsOf } from "./frame.js";
 import { heightOfFilm, heightOfLab, heightOfStage } from "./heights.js";
 import { chosenTheme, keepKeysInPage, settled, watchTheme } from "./host-page.js";
 import { RunLoader } from "./run-loader.js";
@@ -233,12 +233,19 @@ export class RecraftLab extends BaseElement {
     this.#clearError();
     this.#view.reset();
     this.#settings = null;
-    this.#ready = deferred();
+    // A page that still waits for the old frame now waits for the next one.
+    const next = deferred();
+    this.#ready.resolve(next.promise);
+    this.#ready = next;
   }
 
   #openFrame() {
     if (!hasSimulator(this)) {
       this.#fail(noSimulatorError(), noSimulatorText(this.closest("[lang]")?.getAttribute("lang") ?? "en"));
+      return;
+    }
+    if (!labUrl(this)) {
+      this.#fail({ code: "field", message: invalidLabUrl(this) });
       return;
     }
     const theme = chosenTheme(this);
@@ -264,7 +271,13 @@ export class RecraftLab extends BaseElement {
     }
     if (this.#hasPoster()) connection.frame.style.setProperty("visibility", "hidden", "important");
     else if (this.#keepsPlaceholder()) connection.frame.style.setProperty("opacity", "0", "important");
-    if (this.#run.isNeeded) this.#ready.promise.then(() => this.#run.load()).catch(() => {});
+    if (this.#run.isNeeded) this.#loadRunWhenReady(connection).catch(() => {});
+  }
+
+  /** @param {FrameConnection} connection */
+  async #loadRunWhenReady(connection) {
+    await this.#ready.promise;
+    if (connection === this.#connection) await this.#run.load();
   }
 
   /** The frame's URL, including the options that can change without a restart. @param {string} theme */

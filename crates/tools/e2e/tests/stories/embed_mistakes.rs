@@ -293,3 +293,39 @@ fn a_file_that_arrives_late_does_not_replace_a_newer_run() {
         Ok(())
     });
 }
+
+#[test]
+fn an_invalid_src_is_reported_and_can_be_corrected() {
+    in_each_browser(|page| {
+        open(
+            page,
+            "invalid-src",
+            &format!("<recraft-lab id=a preset=three src='http://'>{OWN}</recraft-lab>"),
+        )?;
+        expect_refused(page, "“http://” is not a valid URL")?;
+        assert_eq!(ask(page, "#a", "state()")?["code"], "field");
+        page.script::<()>("document.querySelector('#a').removeAttribute('src');")?;
+        assert_eq!(ask(page, "#a", "state()")?["nodes"].as_array().map(Vec::len), Some(3));
+        Ok(())
+    });
+}
+
+#[test]
+fn ready_resolves_although_an_attribute_changes_while_the_page_waits() {
+    in_each_browser(|page| {
+        open(page, "changed-early", "<div id=first></div>")?;
+        let nodes: usize = page.script(
+            "return customElements.whenDefined('recraft-lab').then(async () => {
+                const lab = document.createElement('recraft-lab');
+                lab.setAttribute('preset', 'three');
+                document.querySelector('#first').append(lab);
+                const { ready } = lab;
+                lab.setAttribute('preset', 'five');
+                await ready;
+                return (await lab.state()).nodes.length;
+            });",
+        )?;
+        assert_eq!(nodes, 5);
+        Ok(())
+    });
+}
