@@ -174,6 +174,11 @@ impl Activity {
         }
     }
 
+    /// Whether it is a quiz that a teacher has set. Unlike the quiz of a chapter, it has no place on the map.
+    pub fn is_set_quiz(&self) -> bool {
+        self.question().is_some_and(|question| question.in_quiz.is_some()) && self.chapter_work().is_none()
+    }
+
     /// The name under which the user's progress and answers count: the name in the lab, or else the title. The answers
     /// to a quiz count together, under its own name.
     pub fn counts_as(&self, session: &Session) -> Option<String> {
@@ -290,9 +295,9 @@ impl Activity {
     /// for the browser's Back button.
     fn is_renewed_by(&self, next: &Self) -> bool {
         match (self, next) {
-            (Self::Free, Self::Free | Self::FirstScreen)
-            | (Self::Example, Self::Example)
-            | (Self::Practice(_), Self::Practice(_)) => true,
+            (Self::Free, Self::Free | Self::FirstScreen) | (Self::Example, Self::Example) => true,
+            // Only a link leads to a teacher's quiz, so other questions must not replace it.
+            (Self::Practice(old), Self::Practice(new)) => !self.is_set_quiz() || old.link == new.link,
             (Self::Written(old), Self::Written(new)) => [old.asker, new.asker] == [Asker::Author; 2],
             (Self::Course(old), Self::Course(new)) | (Self::Library(old), Self::Library(new)) => old == new,
             // Back leads from the run of any line to the list alone.

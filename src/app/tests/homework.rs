@@ -194,6 +194,20 @@ fn a_wrong_answer_leads_to_the_step_that_teaches_it_and_back() {
 }
 
 #[test]
+fn learn_leads_back_to_a_quiz_that_a_teacher_has_set() {
+    for (questions, away) in [(3, "#sandbox-button"), (4, "#lessons-button #practise")] {
+        let mut lab = Lab::open(&format!("?practice={questions}"));
+        follow(&mut lab, true, |lab| lab.app.page.activity().question().unwrap().in_quiz == Some(1));
+        let question = lab.app.page.activity().question().cloned();
+        lab.run(&format!("{away} #lessons-button #quiz-return"));
+        assert_eq!(lab.app.page.activity().question().cloned(), question, "{away}");
+        follow(&mut lab, true, |lab| lab.app.practice.work().unwrap().practised.len() == 2);
+        lab.run("#lessons-button");
+        assert!(!lab.has("quiz-return"), "{away}");
+    }
+}
+
+#[test]
 fn the_epoch_scene_leads_to_its_line_of_the_rulebook_and_back() {
     let mut lab = Lab::open("?scenario=chapter-5&step=17");
     lab.run("#see-rule");

@@ -16,7 +16,7 @@ use crate::ui::element::{Element, button, div, el, p, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::press;
 
-use super::{Course, course};
+use super::{Course, card, course};
 
 pub use emblem::apple;
 
@@ -63,9 +63,11 @@ fn head(course: &Course, works: &[Work], page: &Page) -> Element {
             .child(Icon::Forward.draw()),
         _ => continue_button(course, page),
     };
+    let quiz = page.activities.latest_set_quiz();
     div("map-head")
         .child(el("h3").child(t!("From one vote to a merge")))
         .child(span("dim").id("map-done").child(done))
+        .child(quiz.map(|quiz| card::way_back(quiz, &page.on).id("quiz-return")))
         .child(onward.class("primary").id("continue"))
 }
 
