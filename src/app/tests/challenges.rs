@@ -40,6 +40,24 @@ fn the_same_presses_solve_a_challenge_and_a_task() {
 }
 
 #[test]
+fn the_reader_is_told_to_press_run_only_if_time_does_not_start_by_itself() {
+    const PRESS_RUN: &str = "Press Run to see what happens.";
+    let task = || Lab::with_scenario(&format!("{START}task \"Stop them.\"\n{RULES}"));
+    for open in [own_challenge as fn() -> Lab, task] {
+        for (inputs, is_told) in [
+            ("reduce-motion", false),
+            ("reduce-motion #move-n2", true),
+            ("reduce-motion #move-n2 #move-run", false),
+            ("#move-n2!", false),
+        ] {
+            let mut lab = open();
+            lab.run(inputs);
+            assert_eq!(lab.text("move-how") == PRESS_RUN, is_told, "{inputs}");
+        }
+    }
+}
+
+#[test]
 fn a_changed_cut_says_that_it_undoes_later_actions() {
     let mut lab = own_challenge();
     lab.run(&format!("{CUT_CRASH_CUT}!"));

@@ -117,16 +117,14 @@ pub fn not_yet(text: Element) -> Element {
     div("verdict-line").child(text)
 }
 
-/// `None` if nothing on the stage can be pressed.
+/// What the reader can do next. `None` if nothing on the stage can be pressed.
 pub fn how(card: &MoveCard, names: Names<'_>) -> Option<Element> {
+    let how = p("how").id("move-how").attr("aria-live", "polite");
+    if card.awaits_run {
+        return Some(how.child(t!("Press Run to see what happens.")));
+    }
     let Instruction { verb, text } = words::instruction(card, names.session)?;
-    Some(
-        p("how")
-            .id("move-how")
-            .attr("aria-live", "polite")
-            .child(words::sign(verb))
-            .child(el("span").child(text)),
-    )
+    Some(how.child(words::sign(verb)).child(el("span").child(text)))
 }
 
 /// The tools, if there are several, and the commands that have no place on the stage.

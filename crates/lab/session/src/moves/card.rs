@@ -32,6 +32,9 @@ pub struct MoveCard {
     pub tools: Vec<Tool>,
     pub tool: Option<Tool>,
     pub runs: bool,
+    /// Whether the latest action takes effect only after a press on Run. With the keyboard or reduced motion, time does not start
+    /// by itself.
+    pub awaits_run: bool,
     /// Whether time has stopped because nothing changes any more.
     pub rests: bool,
     pub shows_solution: bool,
@@ -78,12 +81,23 @@ impl Session {
             tools: self.tools(),
             tool: self.tool(),
             runs: self.playback.is_moving(),
+            awaits_run: self.awaits_run(kind),
             rests: self.ending() == Some(&Ending::Rests),
             shows_solution: self.shows_solution(),
             misses: self.moves.misses,
             rewind: self.moves.rewind,
             challenge,
         })
+    }
+
+    fn awaits_run(&self, kind: MoveKind) -> bool {
+        let latest_action = match kind {
+            MoveKind::Guided => None,
+            MoveKind::Toy | MoveKind::Challenge => self.actions().last(),
+            MoveKind::Task => self.latest_action_in_task(),
+        };
+        let has_just_acted = latest_action.is_some_and(|action| action.at_us == self.world().now_us());
+        has_just_acted && !self.playback.is_moving() && !self.starts_soon() && self.ending().is_none()
     }
 
     fn challenge_card(&self, challenge: &Challenge) -> Option<ChallengeCard> {

@@ -5,7 +5,7 @@ use recraft_lesson::{Press, Spot, Verb};
 use recraft_protocol::types::NodeSet;
 use recraft_scenario::moves::{Ending, Outlook, cut_around};
 use recraft_scenario::task::{ActionKind, Task};
-use recraft_sim::command::Command;
+use recraft_sim::command::{Command, TimedCommand};
 
 use super::MoveStep;
 use super::tools::{Reach, buttons_max, has_one_request, side_of, with_node_switched};
@@ -41,9 +41,8 @@ impl Session {
 
     /// The side that the reader has cut off with their latest action.
     fn latest_cut(&self) -> Option<NodeSet> {
-        let is_own = self.history.moment().given > self.task_begins()?.given;
-        let last = &self.history.last_command()?.command;
-        if is_own && matches!(last, Command::Partition { .. }) { Some(side_of(last)) } else { None }
+        let last = &self.latest_action_in_task()?.command;
+        if matches!(last, Command::Partition { .. }) { Some(side_of(last)) } else { None }
     }
 
     pub(super) fn presses_in_task(&self) -> Vec<Press> {
@@ -104,14 +103,19 @@ impl Session {
         self.expect(Outlook::of(history, &player.judge));
     }
 
+    /// The latest command, unless it belongs to the start of the task.
+    pub(super) fn latest_action_in_task(&self) -> Option<&TimedCommand> {
+        if self.history.moment().given <= self.task_begins()?.given {
+            return None;
+        }
+        self.history.last_command()
+    }
+
     /// Whether the reader's latest action came from a form of an open task. The editor of rules has its own runs.
     fn has_acted_by_form(&self) -> bool {
-        let (Some(begins), Some(last)) = (self.task_begins(), self.history.last_command()) else {
-            return false;
-        };
-        let is_own = self.history.moment().given > begins.given;
+        let Some(last) = self.latest_action_in_task() else { return false };
         let is_rule = ActionKind::of(&last.command) == ActionKind::Rules;
-        is_own && !is_rule && !self.is_task_by_hand() && self.can_act_in_task()
+        !is_rule && !self.is_task_by_hand() && self.can_act_in_task()
     }
 
     /// Lets time start soon after a command from a form, as it does after a press. `given` is the number of commands before it.
