@@ -99,8 +99,10 @@ impl<'a> Unpacker<'a> {
         if is_zip(&bytes) {
             return self.unpack_zip(place, sender, Cursor::new(bytes), depth);
         }
-        if is_mail(&bytes) && depth < DEPTH_MAX {
-            return self.unpack_mails(place, &bytes, depth);
+        // An editor can put a byte order mark before the first field of a saved mail.
+        let mail = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
+        if is_mail(mail) && depth < DEPTH_MAX {
+            return self.unpack_mails(place, mail, depth);
         }
         self.add_text(place, sender, text_of(&bytes));
     }

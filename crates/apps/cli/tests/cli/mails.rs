@@ -69,6 +69,16 @@ fn a_code_in_a_forwarded_mail_is_found() {
 }
 
 #[test]
+fn a_code_in_a_mail_that_begins_with_a_byte_order_mark_is_found() {
+    let folder = folder("grade-marked-mail");
+    let body = base64(code("Ada", vec![work("stop-a-cluster", SOLVED)]).as_bytes());
+    let head = "From: <ada@u.example>\r\nContent-Type: text/plain\r\nContent-Transfer-Encoding: base64";
+    fs::write(folder.join("ada.eml"), format!("\u{feff}{head}\r\n\r\n{body}")).expect("it can be written");
+    let table = out(&recraft(&["grade", "stop-a-cluster", folder.to_str().expect("a path")]));
+    assert!(table.contains("Ada") && table.contains("yes     3"), "{table}");
+}
+
+#[test]
 fn a_mail_with_more_parts_than_can_be_read_is_named() {
     let folder = folder("grade-many-parts");
     let mail = mail_with_part("text/plain", &"Hello\r\n--xx\r\n\r\n".repeat(10_000));
