@@ -11,6 +11,9 @@ fn hash(preset: Preset, seed: u64, at_us: u64) -> String {
     format!("{:016x}", preset.run(seed).play(at_us).state_hash())
 }
 
+/// The room that a wide figure reserves for its captions and their buttons.
+const CAPTION_HEIGHT: f64 = 128.0;
+
 const FIVE: &str = "
     <recraft-lab id=a preset=three seed=3></recraft-lab>
     <recraft-lab id=b scenario=merge controls='play,timeline' size=small></recraft-lab>
@@ -66,11 +69,13 @@ fn five_labs_share_one_program_and_follow_their_attributes() {
         for (lab, stage) in [("#a", 340.0), ("#b", 220.0), ("#c", 500.0)] {
             let frame = frame(page, lab)?;
             let outer = frame.place()?[3];
-            let (inner, high): (f64, f64) = page.within(&frame, |page| {
-                page.script("return [document.querySelector('#app').getBoundingClientRect().height, document.querySelector('#stage').clientHeight];")
+            let [inner, high, caption]: [f64; 3] = page.within(&frame, |page| {
+                page.script("return ['#app', '#stage', '.lesson'].map((css) => document.querySelector(css)?.getBoundingClientRect().height ?? 0);")
             })?;
             assert_eq!((outer - 2.0).round(), inner.ceil(), "{lab}");
-            assert_eq!(high, stage, "{lab}");
+            // Long captions take their extra room from the stage, so that the page does not jump. Their length depends on the font.
+            let extra = (caption - CAPTION_HEIGHT).max(0.0);
+            assert_eq!((high + extra).round(), stage, "{lab}");
         }
         page.within(&frame(page, "#a")?, |page| page.expect_accessible("an embedded lab"))
     });
