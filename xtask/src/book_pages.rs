@@ -4,43 +4,43 @@
 //! - The button of the table of contents is a label. The keyboard cannot reach it, and some screen readers do
 //!   not announce its state.
 //! - The scripts are at the end of the page, but browsers still load them before they show the page.
-//! - On GitHub, the pages link to three files outside `docs/`. The book includes these files as pages of its own.
+//! - Links between the manual and the rest of the repository are written for GitHub, where the folders differ.
 //! - An empty `unload` handler prevents browsers from keeping the page for the Back button. They report this
 //!   as a problem.
 
 use std::fs;
 use std::path::Path;
 
+use lol_html::{RewriteStrSettings, element, rewrite_str};
+
 use crate::failure::{Failure, OrFail, Outcome};
-use crate::{preview, project};
+use crate::{book_appendix, preview, project};
 
 const LABEL: &str =
     "<label id=\"mdbook-sidebar-toggle\" class=\"icon-button\" for=\"mdbook-sidebar-toggle-anchor\"";
 const BUTTON: &str = "<button id=\"mdbook-sidebar-toggle\" class=\"icon-button\" type=\"button\"";
-/// Links out of the book, and the pages of the book with the same content.
-const OUTSIDE: [(&str, &str); 5] = [
-    ("\"CONTRIBUTING.html", "\"contributing.html"),
-    ("../CONTRIBUTING.html", "contributing.html"),
-    ("../ARCHITECTURE.html", "architecture.html"),
-    ("../README.html#get-the-lab", "get-the-lab.html"),
-    // The README is one folder above the pages to which it links.
-    ("<a href=\"docs/", "<a href=\""),
-];
 const UNLOAD: &str = "window.onunload = function() { };";
 
 /// Changes the pages in this folder. Call it before the lab is copied there.
 pub fn mend(folder: &Path) -> Outcome {
     for file in project::files(folder)? {
         let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let mended: fn(&str) -> Option<String> =
-            match file.extension().and_then(|extension| extension.to_str()) {
-                // The separate page with the table of contents does not have this button.
-                Some("html") if name != "toc.html" => page,
-                Some("js") if name.starts_with("book-") => without_unload,
-                _ => continue,
-            };
+        // The separate page with the table of contents has neither the button nor the text.
+        let is_page = file.extension().is_some_and(|extension| extension == "html") && name != "toc.html";
+        let is_script =
+            file.extension().is_some_and(|extension| extension == "js") && name.starts_with("book-");
+        if !is_page && !is_script {
+            continue;
+        }
         let text = fs::read_to_string(&file).or_fail("a page of the book cannot be read")?;
-        let text = mended(&text).ok_or_else(|| {
+        let mended = if is_script {
+            without_unload(&text)
+        } else if file.starts_with(folder.join(book_appendix::FOLDER)) {
+            page(&text, book_appendix::link_from_appendix)
+        } else {
+            page(&text, book_appendix::link_from_manual)
+        };
+        let text = mended.ok_or_else(|| {
             Failure::new("mdBook no longer writes what is to be mended")
                 .at(file.display())
                 .advice("look at xtask/src/book_pages.rs: perhaps it need not be mended any more")
@@ -51,15 +51,28 @@ pub fn mend(folder: &Path) -> Outcome {
 }
 
 /// An old address only leads to the new one, and stays as it is.
-fn page(page: &str) -> Option<String> {
+fn page(page: &str, adapt_link: fn(&str) -> String) -> Option<String> {
     if page.contains("http-equiv=\"refresh\"") {
         return Some(page.to_owned());
     }
-    preview::with_address(&with_late_scripts(&with_button(&inside(page))?)?).ok()
+    preview::with_address(&with_late_scripts(&with_button(&with_links(page, adapt_link)?)?)?).ok()
 }
 
-fn inside(page: &str) -> String {
-    OUTSIDE.iter().fold(page.to_owned(), |page, (outside, inside)| page.replace(outside, inside))
+/// Adapts the links and pictures in the text of the page.
+fn with_links(page: &str, adapt_link: fn(&str) -> String) -> Option<String> {
+    let mut settings = RewriteStrSettings::new();
+    for name in ["href", "src", "srcset"] {
+        settings =
+            settings.append_element_content_handler(element!(format!("main [{name}]"), move |element| {
+                let link = element.get_attribute(name).unwrap_or_default();
+                let adapted = adapt_link(&link);
+                if adapted != link {
+                    element.set_attribute(name, &adapted)?;
+                }
+                Ok(())
+            }));
+    }
+    rewrite_str(page, settings).ok()
 }
 
 fn with_button(page: &str) -> Option<String> {
@@ -94,14 +107,15 @@ mod tests {
     #[test]
     fn a_page_that_leads_to_a_new_address_stays_as_it_is() {
         let old = "<meta http-equiv=\"refresh\" content=\"0; URL=watching.html\">";
-        assert_eq!(page(old).as_deref(), Some(old));
-        assert_eq!(page("<main></main>"), None);
+        assert_eq!(page(old, str::to_uppercase).as_deref(), Some(old));
+        assert_eq!(page("<main></main>", str::to_uppercase), None);
     }
 
     #[test]
-    fn links_out_of_the_book_lead_to_its_own_pages() {
-        assert_eq!(inside("<a href=\"../CONTRIBUTING.html#test\">"), "<a href=\"contributing.html#test\">");
-        assert_eq!(inside("<a href=\"CONTRIBUTING.html\">"), "<a href=\"contributing.html\">");
+    fn only_the_links_in_the_text_are_adapted() {
+        let page = r#"<a href="a"></a><main><a href="b">href="c"</a><img src="d"></main>"#;
+        let expected = r#"<a href="a"></a><main><a href="B">href="c"</a><img src="D"></main>"#;
+        assert_eq!(with_links(page, str::to_uppercase).as_deref(), Some(expected));
     }
 
     #[test]

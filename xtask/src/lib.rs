@@ -13,7 +13,7 @@
 //!   two ways to build the page. [`controls`] and [`long_files`] only report. [`ignored`] finds the tests that `cargo test`
 //!   leaves out, and [`soak`] chooses the parts of a soak run;
 //! - [`size`] measures the page, [`bundle`] packs it into one file, and [`package`] makes the packages of a release;
-//! - [`book`] builds the book, and [`book_pages`] changes its pages;
+//! - [`book`] builds the book with its [`book_appendix`], [`book_pages`] changes its pages, and [`book_links`] checks them;
 //! - [`words`] updates the message files.
 //!
 //! The commands write only into `target/` and `dist/`. But `rustup` and the packages of the system use their
@@ -21,6 +21,8 @@
 
 pub mod assemble;
 pub mod book;
+pub mod book_appendix;
+pub mod book_links;
 pub mod book_pages;
 pub mod browser_tools;
 pub mod bundle;
