@@ -4,13 +4,15 @@
 //!
 //! The pictures are committed so that they appear on GitHub. A test fails when a drawing changes, or when the words in
 //! a screenshot no longer match the page. Screenshots are not compared pixel by pixel, so retake them after a purely
-//! visual change. The last command below creates the link preview image, which is not tested.
+//! visual change. The last two commands below create the link preview image, which is not tested.
 //!
 //! ```sh
 //! RECORD=1 cargo xtask test e2e --name pictures::
-//! cargo run -p recraft-cli -- markdown docs/guide.md docs/failures.md docs/gallery.md --pictures pictures
+//! cargo run -p recraft-cli -- markdown README.md --pictures docs/pictures
+//! cargo run -p recraft-cli -- markdown docs/guide.md docs/sandbox.md docs/what-if.md docs/for-authors.md --pictures pictures
 //! cargo run -p recraft-cli -- markdown docs/how-a-cluster-splits.md --pictures how-a-cluster-splits
-//! chromium --headless --hide-scrollbars --window-size=760,400 --force-device-scale-factor=1.6 --screenshot=assets/preview.png docs/pictures/gallery-watch-a-cluster-split.svg
+//! printf '~~~recraft scenario=watch-a-split step=7\n~~~\n' > target/preview.md && cargo run -p recraft-cli -- markdown target/preview.md
+//! chromium --headless --hide-scrollbars --window-size=760,400 --force-device-scale-factor=1.6 --screenshot=assets/preview.png target/figures/preview-*.svg
 //! ```
 
 mod screenshot;
@@ -23,7 +25,7 @@ use crate::manual::{blocks, first_scenario};
 use crate::{back_row, board, films, lecture, log_timeline};
 
 const FAILURES: &str = include_str!("../../../../../../docs/failures.md");
-const FOR_ENGINEERS: &str = include_str!("../../../../../../docs/for-engineers.md");
+const OUTAGE: &str = include_str!("../../../../../../docs/outage.md");
 
 fn in_window(width: u32, height: u32, test: impl Fn(&Page) -> Outcome) {
     let size = Size { name: "screenshot", width, height };
@@ -132,6 +134,15 @@ fn the_readme_shows_a_crash_dragged_through_a_split() {
 }
 
 #[test]
+fn the_readme_shows_the_harm_of_a_rule_that_is_off() {
+    in_window(1280, 720, |page| {
+        page.open_as_is("rules=last-term&step=3")?;
+        page.find("#run-verdict")?;
+        Screenshot::take(page, "docs/pictures/rulebook.png")
+    });
+}
+
+#[test]
 fn a_student_is_asked_for_a_vote() {
     in_window(960, 640, |page| {
         page.open_as_is("scenario=chapter-1&step=4")?;
@@ -164,7 +175,7 @@ fn a_teacher_shows_who_can_win_an_election() {
 #[test]
 fn an_engineer_sees_who_was_down() {
     in_window(1100, 564, |page| {
-        log_timeline::paste(page, blocks(FOR_ENGINEERS, "log")[0])?;
+        log_timeline::paste(page, blocks(OUTAGE, "log")[0])?;
         page.wait_for_text("m2 had stopped")?;
         Screenshot::take(page, "docs/pictures/outage.png")
     });
