@@ -47,7 +47,7 @@ export class DeckSteps {
   /** Whether the figure is in a deck, and the author has not chosen another way to control it. */
   get isActive() {
     if (!this.#deck?.matches(".ready") || this.#isScripted || this.#element.getAttribute("keys") === "page") return false;
-    // The script in docs/recipes.md takes each fragment of its deck for one of its own.
+    // The script in npm/README.md takes each fragment of its deck for one of its own.
     if (this.#deck.querySelector(".fragment[data-until]")) return false;
     return !this.#deck.closest(OTHER_VIEWS) && !/print-pdf|view=print/.test(location.search);
   }

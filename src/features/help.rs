@@ -243,9 +243,10 @@ mod tests {
             own.chain(acts::keys().map(|(key, _)| key.to_ascii_uppercase().into())).collect();
         let described: String = keys().map(|(_, does)| does).join(" ") + " ";
         let mut checked = 0;
-        for page in ["guide", "failures", "lessons", "sharing"] {
-            let text =
-                std::fs::read_to_string(format!("{}/docs/{page}.md", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        for page in
+            ["docs/guide", "docs/lessons", "docs/failures", "docs/sandbox", "crates/lab/session/README"]
+        {
+            let text = std::fs::read_to_string(format!("{}/{page}.md", env!("CARGO_MANIFEST_DIR"))).unwrap();
             let prose = text.split("```").step_by(2).flat_map(|part| part.split('`').skip(1).step_by(2));
             let is_key = |code: &&str| {
                 code.starts_with("Ctrl+") || code.len() == 1 && code.starts_with(char::is_uppercase)

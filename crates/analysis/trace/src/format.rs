@@ -1,4 +1,4 @@
-//! The common trace format: JSON lines. `docs/trace-format.md` is the specification.
+//! The common trace format: JSON lines. `crates/analysis/trace/FORMAT.md` is the specification.
 //!
 //! The first line is a [`Header`], and every other line is a [`EventRecord`]. Both can be written with serde.
 

@@ -1,5 +1,5 @@
 //! The JSON of `recraft run --json`. It has its own types, so that the format stays the same when the types
-//! of the simulator change. `docs/run-json.md` explains the fields. A test compares the output with
+//! of the simulator change. `docs/run.schema.json` explains the fields. A test compares the output with
 //! `docs/run.schema.json`.
 
 mod state;
@@ -55,7 +55,7 @@ struct Document<'a> {
     observations: Option<Vec<EventJson>>,
 }
 
-/// `docs/what-if.md` defines these figures.
+/// `crates/analysis/experiment/README.md` defines these figures.
 #[derive(Serialize)]
 struct Measures {
     /// For the whole run.

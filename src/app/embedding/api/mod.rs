@@ -2,7 +2,7 @@
 //!
 //! A message is an object: `{ recraft: 1, id, type, … }`. `recraft` is the version of the API. `id` is a
 //! number or a short string, and the response repeats it. `type` names the request, and the other fields
-//! depend on it. `docs/embedding-api.md` and `assets/recraft-lab.d.ts` describe all messages. The adapter in
+//! depend on it. `assets/recraft-lab.d.ts` describes all messages. The adapter in
 //! `src/browser/host.rs` receives and sends them.
 //!
 //! The lab does not trust any message. The adapter reads only the [fields](FIELDS) that the API knows. It

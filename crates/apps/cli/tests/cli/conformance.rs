@@ -1,4 +1,4 @@
-//! Tests `run --json` only with what docs/scenario.md and docs/run-json.md promise. They run scenarios, and
+//! Tests `run --json` only with what docs/scenario.md and docs/run.schema.json promise. They run scenarios, and
 //! compare the output with the rules of Raft and ReCraft.
 
 use serde_json::{Value, json};

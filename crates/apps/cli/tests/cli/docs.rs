@@ -65,9 +65,11 @@ fn each_figure_has_an_expectation_at_the_moment_that_it_shows() {
 #[cfg(target_os = "linux")]
 fn the_pictures_in_the_repository_are_those_of_this_program() {
     for (page, folder) in [
+        ("README.md", "docs/pictures"),
         ("docs/guide.md", "pictures"),
-        ("docs/failures.md", "pictures"),
-        ("docs/gallery.md", "pictures"),
+        ("docs/sandbox.md", "pictures"),
+        ("docs/what-if.md", "pictures"),
+        ("docs/for-authors.md", "pictures"),
         ("docs/how-a-cluster-splits.md", "how-a-cluster-splits"),
     ] {
         let file = crate::root().join(page);
@@ -77,21 +79,6 @@ fn the_pictures_in_the_repository_are_those_of_this_program() {
             "run: cargo run -p recraft-cli -- markdown {page} --pictures {folder}"
         );
     }
-}
-
-#[test]
-fn the_gallery_names_every_scenario_with_its_title() {
-    let page = std::fs::read_to_string(crate::root().join("docs/gallery.md")).expect("there is a page");
-    let scenarios = std::fs::read_dir(crate::root().join("content/scenarios")).expect("there are scenarios");
-    let mut rows = 0;
-    for path in scenarios.map(|entry| entry.expect("it can be read").path()).filter(|path| path.is_file()) {
-        let scenario = parse(&std::fs::read_to_string(&path).expect("it is a text")).expect("it can be read");
-        let name = path.file_stem().unwrap_or_default().to_string_lossy();
-        let row = format!("| `{name}` | {} | {} |", scenario.title.unwrap_or_default(), scenario.about[0]);
-        assert!(page.lines().any(|line| line == row), "this row is missing in docs/gallery.md: {row}");
-        rows += 1;
-    }
-    assert_eq!(page.lines().filter(|line| line.starts_with("| `")).count(), rows, "a row is out of date");
 }
 
 #[test]
@@ -167,23 +154,4 @@ fn the_run_file_in_the_documentation_is_valid() {
     let [(_, text)] = &blocks("docs/formats.md", "json")[..] else { panic!("one example") };
     let file = recraft_share::file::read(text).expect("it can be read");
     assert_eq!((file.run.commands.len(), file.at.at_us), (2, 900_000));
-}
-
-/// The book contains only the pages in `docs/`, and three others under names of their own.
-#[test]
-fn no_page_of_the_book_links_out_of_it() {
-    let docs = crate::root().join("docs");
-    let pages = |folder: &str| std::fs::read_dir(docs.join(folder)).expect("a folder of pages");
-    for (folder, up) in [("", "](../"), ("logs", "](../../")] {
-        for page in pages(folder).map(|page| page.expect("a page").path()) {
-            let Ok(text) = std::fs::read_to_string(&page) else { continue };
-            for (place, _) in text.match_indices(up) {
-                let link = &text[place + up.len()..];
-                let is_included = ["CONTRIBUTING.md", "ARCHITECTURE.md", "README.md#get-the-lab)"]
-                    .iter()
-                    .any(|name| link.starts_with(name));
-                assert!(is_included, "{}: {}", page.display(), link.lines().next().unwrap_or_default());
-            }
-        }
-    }
 }

@@ -28,7 +28,8 @@ const OTHER_PROGRAMS: [&str; 16] = [
     "maelstrom",
 ];
 /// Options of other programs that the manual names without their program.
-const OTHER_OPTIONS: [&str; 10] = [
+const OTHER_OPTIONS: [&str; 11] = [
+    "--target",
     "--8<--",
     "--allow-git",
     "--clean",
@@ -40,8 +41,10 @@ const OTHER_OPTIONS: [&str; 10] = [
     "--logger-log-level",
     "--throttling.cpuSlowdownMultiplier",
 ];
-/// Files that readers make, and files of other programs.
-const OTHER_FILES: [&str; 13] = [
+/// Files that readers or builds make, and files of other programs.
+const OTHER_FILES: [&str; 15] = [
+    "xx",
+    "how-a-cluster-splits.html",
     "conf.py",
     "config.mjs",
     "crash.scenario",
@@ -65,24 +68,17 @@ fn files(folder: &Path) -> Vec<PathBuf> {
     entries.filter(is_own).flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
 }
 
+/// The pages of the manual, and those beside the code, such as `README.md` and `FORMAT.md`.
 pub(crate) fn pages() -> Vec<(String, String)> {
-    let others = [
-        "README.md",
-        "CONTRIBUTING.md",
-        "ARCHITECTURE.md",
-        "npm/README.md",
-        ".github/PUBLISHING.md",
-        "content/README.md",
-        "crates/protocol/CONTRIBUTING.md",
-        "crates/engine/rules/README.md",
-        "crates/tools/bench/README.md",
-    ]
-    .map(|name| root().join(name));
-    let all = files(&root().join("docs"))
-        .into_iter()
-        .filter(|path| path.extension().is_some_and(|kind| kind == "md"));
+    // The other Markdown files are content, or belong to tests and test sites.
+    let is_manual = |path: &PathBuf| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let is_in_capitals = name.strip_suffix(".md").is_some_and(|stem| stem == stem.to_uppercase());
+        is_in_capitals || (name.ends_with(".md") && path.starts_with(root().join("docs")))
+    };
+    let all = files(&root()).into_iter().filter(is_manual);
     let read = |path: PathBuf| (path.display().to_string(), fs::read_to_string(path).expect("it is a text"));
-    all.chain(others).map(read).collect()
+    all.map(read).collect()
 }
 
 /// What stands in backticks, and the lines of blocks for the shell.
@@ -111,10 +107,15 @@ fn each_option_in_the_manual_exists() {
         .filter(|command| command.starts_with(char::is_alphabetic))
         .map(|command| (command, out(&recraft(&[command, "--help"]))))
         .collect();
-    let tools = ["xtask/src/options.rs", "xtask/src/soak.rs", "crates/tools/e2e/src/bin/bench/main.rs"]
-        .map(|file| fs::read_to_string(root().join(file)).expect("it is a text"))
-        .concat()
-        .replace('_', "-");
+    let tools = [
+        "xtask/src/options.rs",
+        "xtask/src/soak.rs",
+        "crates/tools/e2e/src/bin/bench/main.rs",
+        "crates/engine/search/src/bin/exhaust.rs",
+    ]
+    .map(|file| fs::read_to_string(root().join(file)).expect("it is a text"))
+    .concat()
+    .replace('_', "-");
     let npm_help = fs::read_to_string(root().join("npm/bin/recraft-lab.js")).expect("it is a text");
     let has = |help: &str, option: &str| {
         help.split(|sign: char| !sign.is_alphanumeric() && sign != '-').any(|word| word == option)
@@ -164,7 +165,7 @@ fn each_file_in_the_manual_exists_or_is_made_by_the_project() {
         for piece in code(&page) {
             let is_path = piece.chars().all(|sign| sign.is_alphanumeric() || "./-_".contains(sign));
             let first = piece.split('/').next().unwrap_or_default();
-            let file = piece.rsplit('/').next().unwrap_or_default();
+            let file = piece.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
             let is_file =
                 file.rsplit_once('.').is_some_and(|(stem, kind)| !stem.is_empty() && KINDS.contains(&kind));
             let is_folder =

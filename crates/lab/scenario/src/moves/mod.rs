@@ -1,4 +1,4 @@
-//! `your move`: a caption at which the reader acts. `docs/moves.md` describes the lines.
+//! `your move`: a caption at which the reader acts. `docs/scenario.md` describes the lines.
 //!
 //! Before a command, it is a *guided move*: the reader gives that command, and the script goes on. The beat has all that the
 //! page needs for this. Before `allow`, it is a [`Challenge`]. With `go back to step`, the challenge is a *flashback*: it starts from
