@@ -41,7 +41,6 @@ fn the_same_presses_solve_a_challenge_and_a_task() {
 
 #[test]
 fn the_reader_is_told_to_press_run_only_if_time_does_not_start_by_itself() {
-    const PRESS_RUN: &str = "Press Run to see what happens.";
     let task = || Lab::with_scenario(&format!("{START}task \"Stop them.\"\n{RULES}"));
     for open in [own_challenge as fn() -> Lab, task] {
         for (inputs, is_told) in [
@@ -52,9 +51,24 @@ fn the_reader_is_told_to_press_run_only_if_time_does_not_start_by_itself() {
         ] {
             let mut lab = open();
             lab.run(inputs);
-            assert_eq!(lab.text("move-how") == PRESS_RUN, is_told, "{inputs}");
+            let how = lab.text("move-how");
+            assert_eq!(how.ends_with("Time waits until you press Run"), is_told, "{inputs}");
+            assert_eq!(lab.session().move_cue().unwrap().awaits_run, is_told, "{inputs}");
+            assert!(
+                !is_told || how.starts_with("Press a node"),
+                "the next press still needs its instruction"
+            );
         }
     }
+}
+
+#[test]
+fn a_replay_after_a_win_does_not_ask_for_the_missing_run_button() {
+    let mut lab = open("chapter-1", 24);
+    lab.run("reduce-motion #move-n1 #move-n2 #move-run #move-rule!");
+    assert!(!lab.has("move-run") && !lab.session().move_cue().unwrap().awaits_run);
+    lab.wait();
+    assert_eq!(lab.text("move-result"), "The attack fails");
 }
 
 #[test]

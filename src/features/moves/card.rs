@@ -117,14 +117,19 @@ pub fn not_yet(text: Element) -> Element {
     div("verdict-line").child(text)
 }
 
-/// What the reader can do next. `None` if nothing on the stage can be pressed.
+/// `None` if nothing on the stage can be pressed.
 pub fn how(card: &MoveCard, names: Names<'_>) -> Option<Element> {
-    let how = p("how").id("move-how").attr("aria-live", "polite");
-    if card.awaits_run {
-        return Some(how.child(t!("Press Run to see what happens.")));
-    }
     let Instruction { verb, text } = words::instruction(card, names.session)?;
-    Some(how.child(words::sign(verb)).child(el("span").child(text)))
+    // The stage shows this note, but screen readers cannot see it there.
+    let note = card.awaits_run.then(|| span("hidden-visually").child(t!("Time waits until you press Run")));
+    Some(
+        p("how")
+            .id("move-how")
+            .attr("aria-live", "polite")
+            .child(words::sign(verb))
+            .child(el("span").child(text))
+            .child(note),
+    )
 }
 
 /// The tools, if there are several, and the commands that have no place on the stage.
@@ -180,5 +185,6 @@ pub fn ways_of_lesson(card: &MoveCard, on: &Callback<Msg>) -> Vec<Element> {
 /// `why_not` says why time cannot run.
 pub fn run(card: &MoveCard, why_not: Option<&str>, on: &Callback<Msg>) -> Element {
     let word = if card.runs { t!("Pause") } else { t!(in "time": "Run") };
-    grey(small("move-run", word), why_not).on_click(act(on, Action::Move(MoveStep::Run)))
+    let run = button("button").class_if("quiet", !card.awaits_run).id("move-run").child(word);
+    grey(run, why_not).on_click(act(on, Action::Move(MoveStep::Run)))
 }

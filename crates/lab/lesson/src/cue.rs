@@ -130,6 +130,8 @@ pub struct MoveCue {
     pub requests: Vec<Press>,
     /// Whether the picture says that time stands still until the reader acts.
     pub time_waits: bool,
+    /// Whether the reader has acted, and must now start time with Run.
+    pub awaits_run: bool,
     /// Whether the reader can switch a rule off, whose note then needs room.
     pub switches_rule: bool,
     /// The mistakes that the reader has taken back after a win. The notes about their rules stay, and say that these are on.

@@ -52,9 +52,11 @@ pub(super) fn glow(scene: &mut Scene) {
 
 /// The note stands in the lower part of a single cluster. If it could cross a line there, it stands outside.
 pub(super) fn time_waits(subject: &Subject, scene: &Scene, placer: &mut Placer) {
-    if !subject.cue.your_move.as_ref().is_some_and(|your_move| your_move.time_waits) {
-        return;
-    }
+    let text = match &subject.cue.your_move {
+        Some(your_move) if your_move.awaits_run => t!("Time waits until you press Run"),
+        Some(your_move) if your_move.time_waits => t!("Time waits for you"),
+        _ => return,
+    };
     let Some(all) = scene.hulls().map(|hull| Rect::around(&hull.outline)).reduce(|a, b| a.joined(&b)) else {
         return;
     };
@@ -62,8 +64,7 @@ pub(super) fn time_waits(subject: &Subject, scene: &Scene, placer: &mut Placer) 
     if scene.hulls().count() == 1 && subject.partition.is_none() {
         heights.splice(0..0, [all.y + 0.87 * all.h, all.y + 0.93 * all.h]);
     }
-    let note =
-        |y| Mark::Words(Words::new(t!("Time waits for you"), pt(all.centre().x, y), NOTE_SIZE, Ink::Muted));
+    let note = |y| Mark::Words(Words::new(text, pt(all.centre().x, y), NOTE_SIZE, Ink::Muted));
     placer.offer(Rank::Client, heights.into_iter().map(note));
 }
 

@@ -32,8 +32,7 @@ pub struct MoveCard {
     pub tools: Vec<Tool>,
     pub tool: Option<Tool>,
     pub runs: bool,
-    /// Whether the latest action takes effect only after a press on Run. With the keyboard or reduced motion, time does not start
-    /// by itself.
+    /// Whether the reader has just acted, but time will not start by itself. That happens with the keyboard or reduced motion.
     pub awaits_run: bool,
     /// Whether time has stopped because nothing changes any more.
     pub rests: bool,
@@ -81,7 +80,7 @@ impl Session {
             tools: self.tools(),
             tool: self.tool(),
             runs: self.playback.is_moving(),
-            awaits_run: self.awaits_run(kind),
+            awaits_run: self.awaits_run(&open),
             rests: self.ending() == Some(&Ending::Rests),
             shows_solution: self.shows_solution(),
             misses: self.moves.misses,
@@ -90,11 +89,12 @@ impl Session {
         })
     }
 
-    fn awaits_run(&self, kind: MoveKind) -> bool {
-        let latest_action = match kind {
-            MoveKind::Guided => None,
-            MoveKind::Toy | MoveKind::Challenge => self.actions().last(),
-            MoveKind::Task => self.latest_action_in_task(),
+    fn awaits_run(&self, open: &Open) -> bool {
+        let latest_action = match open {
+            Open::Guided(_) => None,
+            Open::Challenge(challenge) if self.has_won(challenge) => None,
+            Open::Challenge(_) => self.actions().last(),
+            Open::Task => self.latest_action_in_task(),
         };
         let has_just_acted = latest_action.is_some_and(|action| action.at_us == self.world().now_us());
         has_just_acted && !self.playback.is_moving() && !self.starts_soon() && self.ending().is_none()
@@ -133,6 +133,7 @@ impl Session {
         let open = self.open_move()?;
         let presses = self.presses();
         let waits = !presses.is_empty() && !self.playback.is_moving() && self.ending().is_none();
+        let awaits_run = self.awaits_run(&open);
         Some(match open {
             Open::Guided(_) => MoveCue::guided(presses),
             Open::Challenge(challenge) => {
@@ -148,9 +149,16 @@ impl Session {
                 };
                 let time_waits = waits && !challenge.is_toy();
                 let requests = MoveCue::requests_among(&presses);
-                MoveCue { guided: Vec::new(), requests, time_waits, switches_rule, fixed_mistakes }
+                MoveCue {
+                    guided: Vec::new(),
+                    requests,
+                    time_waits,
+                    awaits_run,
+                    switches_rule,
+                    fixed_mistakes,
+                }
             }
-            Open::Task => MoveCue { time_waits: waits, ..MoveCue::default() },
+            Open::Task => MoveCue { time_waits: waits, awaits_run, ..MoveCue::default() },
         })
     }
 }
