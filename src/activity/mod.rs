@@ -175,7 +175,7 @@ impl Activity {
     }
 
     /// Whether it is a quiz that a teacher has set. Unlike the quiz of a chapter, it has no place on the map.
-    pub fn is_set_quiz(&self) -> bool {
+    pub fn is_teachers_quiz(&self) -> bool {
         self.question().is_some_and(|question| question.in_quiz.is_some()) && self.chapter_work().is_none()
     }
 
@@ -297,7 +297,7 @@ impl Activity {
         match (self, next) {
             (Self::Free, Self::Free | Self::FirstScreen) | (Self::Example, Self::Example) => true,
             // Only a link leads to a teacher's quiz, so other questions must not replace it.
-            (Self::Practice(old), Self::Practice(new)) => !self.is_set_quiz() || old.link == new.link,
+            (Self::Practice(old), Self::Practice(new)) => !self.is_teachers_quiz() || old.link == new.link,
             (Self::Written(old), Self::Written(new)) => [old.asker, new.asker] == [Asker::Author; 2],
             (Self::Course(old), Self::Course(new)) | (Self::Library(old), Self::Library(new)) => old == new,
             // Back leads from the run of any line to the list alone.

@@ -121,11 +121,11 @@ impl Activities {
     }
 
     /// The teacher's quiz that has left the stage last, unless such a quiz is on the stage.
-    pub fn latest_set_quiz(&self) -> Option<&Kept> {
-        if self.now.activity.is_set_quiz() {
+    pub fn latest_teachers_quiz(&self) -> Option<&Kept> {
+        if self.now.activity.is_teachers_quiz() {
             return None;
         }
-        self.kept.iter().rfind(|kept| kept.visit.activity.is_set_quiz())
+        self.kept.iter().rfind(|kept| kept.visit.activity.is_teachers_quiz())
     }
 
     /// All runs that the user would miss. The one that has left the stage last is the first.

@@ -195,7 +195,8 @@ fn a_wrong_answer_leads_to_the_step_that_teaches_it_and_back() {
 
 #[test]
 fn learn_leads_back_to_a_quiz_that_a_teacher_has_set() {
-    for (questions, away) in [(3, "#sandbox-button"), (4, "#lessons-button #practise")] {
+    for (questions, away) in [(3, "#sandbox-button"), (4, "#lessons-button #practise"), (5, "#lesson-close")]
+    {
         let mut lab = Lab::open(&format!("?practice={questions}"));
         follow(&mut lab, true, |lab| lab.app.page.activity().question().unwrap().in_quiz == Some(1));
         let question = lab.app.page.activity().question().cloned();

@@ -63,7 +63,7 @@ fn head(course: &Course, works: &[Work], page: &Page) -> Element {
             .child(Icon::Forward.draw()),
         _ => continue_button(course, page),
     };
-    let quiz = page.activities.latest_set_quiz();
+    let quiz = page.activities.latest_teachers_quiz();
     div("map-head")
         .child(el("h3").child(t!("From one vote to a merge")))
         .child(span("dim").id("map-done").child(done))
