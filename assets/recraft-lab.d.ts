@@ -252,7 +252,7 @@ export interface LabAttributes {
  * only `load` has a visible effect.
  */
 export interface RecraftLab extends HTMLElement {
-  /** Resolves when the simulator has started. */
+  /** Resolves when the simulator has started. Rejects if `src` is not a valid URL, or if the site has only films. */
   readonly ready: Promise<void>;
   /** Sends any request, such as `{ type: "position", to: 3 }`. */
   ask(message: Request): Promise<State>;

@@ -30,8 +30,11 @@ export const labUrl = (element) => {
   }
 };
 
-/** @param {HTMLElement} element */
-export const invalidLabUrl = (element) => `“${labLocation(element)}” is not a valid URL. Set src to the URL of a hosted lab, or remove it.`;
+/** What the author and the page's scripts are told if `labUrl` is `null`. @param {HTMLElement} element */
+export const invalidUrlError = (element) => {
+  const message = `“${labLocation(element)}” is not a valid URL. Set src to the URL of a hosted lab, or remove it.`;
+  return Object.assign(new Error(message), { code: "frame" });
+};
 
 /** The frame's URL with the element's options. It requires a valid `labUrl`. @param {HTMLElement} element */
 export const frameUrl = (element) => {

@@ -5,7 +5,7 @@ import { DeckSteps } from "./deck.js";
 import { FigureFilm } from "./figure-film.js";
 import { allowsFilm } from "./film-wish.js";
 import { errorOf, FrameConnection } from "./frame-connection.js";
-import { DEFAULT_TITLE, frameUrl, FROM_DISK, invalidLabUrl, labUrl, makeFrame, packedPage, settingsOf } from "./frame.js";
+import { DEFAULT_TITLE, frameUrl, FROM_DISK, invalidUrlError, labUrl, makeFrame, packedPage, settingsOf } from "./frame.js";
 import { heightOfFilm, heightOfLab, heightOfStage } from "./heights.js";
 import { chosenTheme, keepKeysInPage, settled, watchTheme } from "./host-page.js";
 import { RunLoader } from "./run-loader.js";
@@ -110,6 +110,7 @@ export class RecraftLab extends BaseElement {
   /** Resolves when the lab has started: the reader has looked at it or pressed it, or the page has sent a request. */
   get ready() {
     if (!hasSimulator(this)) return Promise.reject(noSimulatorError());
+    if (!labUrl(this)) return Promise.reject(invalidUrlError(this));
     this.#film.awaitProgram();
     return this.#ready.promise;
   }
@@ -127,6 +128,7 @@ export class RecraftLab extends BaseElement {
    */
   async ask(message) {
     if (!hasSimulator(this)) throw noSimulatorError();
+    if (!labUrl(this)) throw invalidUrlError(this);
     if (message.type !== "state") this.#deck.leaveToScript();
     return this.#request(message);
   }
@@ -245,7 +247,7 @@ export class RecraftLab extends BaseElement {
       return;
     }
     if (!labUrl(this)) {
-      this.#fail({ code: "field", message: invalidLabUrl(this) });
+      this.#fail(invalidUrlError(this));
       return;
     }
     const theme = chosenTheme(this);

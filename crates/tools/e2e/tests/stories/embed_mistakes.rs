@@ -303,7 +303,8 @@ fn an_invalid_src_is_reported_and_can_be_corrected() {
             &format!("<recraft-lab id=a preset=three src='http://'>{OWN}</recraft-lab>"),
         )?;
         expect_refused(page, "“http://” is not a valid URL")?;
-        assert_eq!(ask(page, "#a", "state()")?["code"], "field");
+        assert_eq!(ask(page, "#a", "state()")?["code"], "frame");
+        assert_eq!(ask(page, "#a", "ready")?["code"], "frame");
         page.script::<()>("document.querySelector('#a').removeAttribute('src');")?;
         assert_eq!(ask(page, "#a", "state()")?["nodes"].as_array().map(Vec::len), Some(3));
         Ok(())
