@@ -19,7 +19,9 @@ pub const FOLDER: &str = "repository";
 
 const FIRST_PAGE: &str = "# In the repository
 
-These pages are kept beside the code. They have the details that [the manual](docs/guide.md) leaves out.
+These pages are kept beside the code. They have the details that the manual leaves out.
+
+[Back to the manual](docs/guide.md)
 ";
 
 /// The default preprocessors would rename each `README.md`, and break the links to it.
@@ -49,12 +51,12 @@ pub fn write_sources(folder: &Path) -> Outcome {
     for name in ["book.css", "contents.js"] {
         copy(&root.join("docs").join(name), &folder.join(name))?;
     }
-    let mut summary = "[In the repository](index.md)\n\n".to_owned();
+    let mut summary = "[About these pages](index.md)\n\n".to_owned();
     for file in linked_files(root)? {
         copy(&root.join(&file), &folder.join(&file))?;
         if is_markdown(&file) {
             let name = file.to_string_lossy().replace('\\', "/");
-            summary += &format!("- [{name}]({name})\n");
+            summary += &format!("- [{}]({name})\n", title(&root.join(&file))?);
         }
     }
     for (name, text) in [("SUMMARY.md", summary.as_str()), ("index.md", FIRST_PAGE), ("book.toml", SETTINGS)]
@@ -87,10 +89,7 @@ fn linked_files(root: &Path) -> Outcome<BTreeSet<PathBuf>> {
         project::files(&docs)?.into_iter().filter(|file| is_markdown(file)).collect();
     let mut linked = BTreeSet::new();
     while let Some(page) = unread.pop() {
-        let text = fs::read_to_string(&page)
-            .or_fail("a page cannot be read")
-            .map_err(|failure| failure.at(project::shown(&page)))?;
-        for link in local_links(&text) {
+        for link in local_links(&read(&page)?) {
             let target = resolved(page.parent().unwrap_or(root), &link);
             if target.starts_with(&docs) {
                 continue;
@@ -122,6 +121,19 @@ fn local_links(text: &str) -> Vec<String> {
         }
     }
     links
+}
+
+/// The heading with which a page begins.
+fn title(page: &Path) -> Outcome<String> {
+    let text = read(page)?;
+    let heading = text.lines().find_map(|line| line.strip_prefix("# "));
+    heading.map(str::to_owned).ok_or_else(|| Failure::new("the page has no title").at(project::shown(page)))
+}
+
+fn read(page: &Path) -> Outcome<String> {
+    fs::read_to_string(page)
+        .or_fail("a page cannot be read")
+        .map_err(|failure| failure.at(project::shown(page)))
 }
 
 fn is_markdown(file: &Path) -> bool {
