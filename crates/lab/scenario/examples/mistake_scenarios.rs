@@ -58,8 +58,8 @@ fn scenario(mistake: Mistake, shrunk: &Shrunk) -> String {
     let told = write(&shrunk.run, shrunk.ended_us);
     let (version, story) = told.split_once('\n').unwrap_or_default();
     let mut text = format!("{version}\n");
-    let _ = writeln!(text, "# Found by random runs and made small; `docs/what-if.md` says how.");
-    let _ = writeln!(text, "title \"The mistake {mistake}\"");
+    let _ = writeln!(text, "# A random search found this run and made it shorter: see `docs/what-if.md`.");
+    let _ = writeln!(text, "title \"Deliberate mistake: {mistake}\"");
     // The library is always played in the latest edition.
     text.extend(story.split_inclusive('\n').filter(|line| !line.starts_with("edition ")));
     if matches!(shrunk.failure.kind(), FailureKind::Stuck | FailureKind::Late) {

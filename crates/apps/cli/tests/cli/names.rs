@@ -43,6 +43,7 @@ const OTHER_OPTIONS: [&str; 11] = [
 ];
 /// Files that readers or builds make, and files of other programs.
 const OTHER_FILES: [&str; 15] = [
+    // The folder of a new translation.
     "xx",
     "how-a-cluster-splits.html",
     "conf.py",
