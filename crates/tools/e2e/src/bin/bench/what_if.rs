@@ -8,17 +8,16 @@ const EXPERIMENT: &str = include_str!("../../../../bench/what-if.scenario");
 const ROUNDS: usize = 3;
 
 /// Starts the experiment, and notes both times. The previous experiment is still on screen at first, so this one is
-/// recognised by its number of runs.
+/// recognised by the name of its last row.
 const START: &str = "
-    const RUNS = 600;
-    const progress = () => document.querySelector('.what-if progress');
-    if (progress()?.max === RUNS) throw new Error('The previous experiment has the same number of runs.');
     const begin = performance.now();
     const times = (window.whatIfTimes = []);
     const look = () => {
-      const done = progress()?.max === RUNS ? progress().value : 0;
+      const progress = document.querySelector('.what-if progress');
+      const isShown = document.querySelector('.what-if').textContent.includes('any two nodes');
+      const done = isShown ? progress?.value ?? 0 : 0;
       if (times.length === 0 && done > 0) times.push(performance.now() - begin);
-      if (done === RUNS) times.push(performance.now() - begin);
+      if (done === progress?.max) times.push(performance.now() - begin);
       else requestAnimationFrame(look);
     };
     document.getElementById('what-if-apply').click();
