@@ -63,6 +63,29 @@ fn the_reader_is_told_to_press_run_only_if_time_does_not_start_by_itself() {
 }
 
 #[test]
+fn after_the_last_action_only_run_is_left() {
+    let rules = "allow crash\nat most 1 actions\ngoal \"Another leads\" when c1 has a leader other than n1\n";
+    let mut lab = Lab::with_scenario(&format!(
+        "{START}your move \"Replace n1.\"\n{rules}solution\ncrash n1\nend\nsay \"Done.\""
+    ));
+    lab.run("reduce-motion #move-n1");
+    assert_eq!(lab.text("move-how"), "Press Run to see what happens.");
+}
+
+#[test]
+fn a_task_that_a_press_has_ended_does_not_wait_for_run() {
+    for rules in [
+        "goal \"n1 is down\" when n1 is down",
+        "goal \"n2 is down\" when n2 is down\nnever \"Not n1.\" when n1 is down",
+    ] {
+        let mut lab = Lab::with_scenario(&format!("{START}task \"Crash one.\"\nallow crash\n{rules}"));
+        lab.run("reduce-motion #move-n1");
+        assert!(!is_up(&lab, 1));
+        assert!(!lab.session().move_cue().is_some_and(|cue| cue.awaits_run), "{rules}");
+    }
+}
+
+#[test]
 fn a_replay_after_a_win_does_not_ask_for_the_missing_run_button() {
     let mut lab = open("chapter-1", 24);
     lab.run("reduce-motion #move-n1 #move-n2 #move-run #move-rule!");

@@ -83,7 +83,7 @@ pub fn heading(card: &LessonCard, page: &Page) -> Heading {
         (t!("Close the lesson"), t!("Close the lesson; its run stays open"))
     };
     // The run of a lesson has pins that the reader never placed, and that of a puzzle would show its mistake.
-    // A teacher's quiz must stay whole, so that Learn can lead back to it.
+    // Closing only the captions would end a teacher's quiz, and Learn could not lead back to it.
     let is_of_course = activity.name_in_course().is_some() || introductions::has(activity);
     let leaves_run = is_of_course || card.hides_mistake() || activity.is_teachers_quiz();
     let close = if leaves_run && page.embedded.is_none() {

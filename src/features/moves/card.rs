@@ -117,19 +117,15 @@ pub fn not_yet(text: Element) -> Element {
     div("verdict-line").child(text)
 }
 
-/// `None` if nothing on the stage can be pressed.
+/// What the reader can do next. `None` if nothing on the stage can be pressed, and time does not wait for Run.
 pub fn how(card: &MoveCard, names: Names<'_>) -> Option<Element> {
-    let Instruction { verb, text } = words::instruction(card, names.session)?;
+    let how = p("how").id("move-how").attr("aria-live", "polite");
+    let Some(Instruction { verb, text }) = words::instruction(card, names.session) else {
+        return card.awaits_run.then(|| how.class("quiet").child(t!("Press Run to see what happens.")));
+    };
     // The stage shows this note, but screen readers cannot see it there.
     let note = card.awaits_run.then(|| span("hidden-visually").child(t!("Time waits until you press Run")));
-    Some(
-        p("how")
-            .id("move-how")
-            .attr("aria-live", "polite")
-            .child(words::sign(verb))
-            .child(el("span").child(text))
-            .child(note),
-    )
+    Some(how.child(words::sign(verb)).child(el("span").child(text)).child(note))
 }
 
 /// The tools, if there are several, and the commands that have no place on the stage.

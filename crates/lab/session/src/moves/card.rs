@@ -94,6 +94,7 @@ impl Session {
             Open::Guided(_) => None,
             Open::Challenge(challenge) if self.has_won(challenge) => None,
             Open::Challenge(_) => self.actions().last(),
+            Open::Task if !self.can_run_task() => None,
             Open::Task => self.latest_action_in_task(),
         };
         let has_just_acted = latest_action.is_some_and(|action| action.at_us == self.world().now_us());

@@ -39,6 +39,11 @@ impl Session {
         !player.verdict.is_solved() && !self.shows_replay() && self.history.moment() >= player.judge.begins()
     }
 
+    /// Whether time can pass in the reader's attempt, which has neither succeeded nor failed.
+    pub(super) fn can_run_task(&self) -> bool {
+        self.can_act_in_task() && self.task.as_ref().is_some_and(|player| player.verdict.faults.is_empty())
+    }
+
     /// The side that the reader has cut off with their latest action.
     fn latest_cut(&self) -> Option<NodeSet> {
         let last = &self.latest_action_in_task()?.command;
@@ -162,7 +167,7 @@ impl Session {
     /// How far time runs from here. `None` if the task is over.
     fn outlook_of_task(&self) -> Option<Outlook> {
         let player = self.task.as_ref()?;
-        if !self.can_act_in_task() || !player.verdict.faults.is_empty() {
+        if !self.can_run_task() {
             return None;
         }
         let outlook = Outlook::of(self.history.clone(), &player.judge);
