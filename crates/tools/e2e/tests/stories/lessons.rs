@@ -67,11 +67,13 @@ fn a_lesson_can_be_completed_with_the_keyboard() {
         page.press(key::ENTER)?;
         page.find(".chapters")?;
         page.expect_accessible("the list of lessons")?;
-        page.wait_until("the way to the lesson by Tab", || {
-            page.press(key::TAB)?;
-            Ok(page.focused()?.attribute("id")?.as_deref() == Some(&format!("lesson-{LESSON}")))
-        })?;
-        page.press(key::ENTER)?;
+        for id in ["revision-1".to_owned(), format!("lesson-{LESSON}")] {
+            page.wait_until(&format!("the way to #{id} by Tab"), || {
+                page.press(key::TAB)?;
+                Ok(page.focused()?.attribute("id")?.as_ref() == Some(&id))
+            })?;
+            page.press(key::ENTER)?;
+        }
         wait_for_beat(page, 0)?;
         assert_eq!(
             page.focused()?.attribute("id")?.as_deref(),
