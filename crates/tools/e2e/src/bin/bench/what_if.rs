@@ -10,12 +10,13 @@ const ROUNDS: usize = 3;
 /// Starts the experiment, and notes both times. The previous experiment is still on screen at first, so this one is
 /// recognised by the name of its last row.
 const START: &str = "
+    const isShown = () => document.querySelector('.what-if').textContent.includes('any two nodes');
+    if (isShown()) throw new Error('The previous experiment has a row with the same name.');
     const begin = performance.now();
     const times = (window.whatIfTimes = []);
     const look = () => {
       const progress = document.querySelector('.what-if progress');
-      const isShown = document.querySelector('.what-if').textContent.includes('any two nodes');
-      const done = isShown ? progress?.value ?? 0 : 0;
+      const done = isShown() ? progress?.value ?? 0 : 0;
       if (times.length === 0 && done > 0) times.push(performance.now() - begin);
       if (done === progress?.max) times.push(performance.now() - begin);
       else requestAnimationFrame(look);
