@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
-use crate::book_links::{is_external, resolved};
+use crate::book_links::{is_external, read, resolved};
 use crate::failure::{Failure, OrFail, Outcome};
 use crate::project;
 
@@ -94,12 +94,11 @@ fn linked_files(root: &Path) -> Outcome<BTreeSet<PathBuf>> {
             if target.starts_with(&docs) {
                 continue;
             }
-            let Some(file) = target.strip_prefix(root).ok().filter(|_| target.is_file()) else {
-                return Err(Failure::new(format!(
-                    "the link to {link} does not lead to a file of the project"
-                ))
-                .at(project::shown(&page)));
-            };
+            if !target.starts_with(root) || !target.is_file() {
+                let why = format!("the link to {link} does not lead to a file of the project");
+                return Err(Failure::new(why).at(project::shown(&page)));
+            }
+            let file = target.strip_prefix(root).or_fail("a file is outside the project")?;
             let is_new = linked.insert(file.to_owned());
             if is_new && is_markdown(file) {
                 unread.push(target);
@@ -128,12 +127,6 @@ fn title(page: &Path) -> Outcome<String> {
     let text = read(page)?;
     let heading = text.lines().find_map(|line| line.strip_prefix("# "));
     heading.map(str::to_owned).ok_or_else(|| Failure::new("the page has no title").at(project::shown(page)))
-}
-
-fn read(page: &Path) -> Outcome<String> {
-    fs::read_to_string(page)
-        .or_fail("a page cannot be read")
-        .map_err(|failure| failure.at(project::shown(page)))
 }
 
 fn is_markdown(file: &Path) -> bool {

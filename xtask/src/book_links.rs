@@ -84,7 +84,8 @@ fn links(page: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-fn read(file: &Path) -> Outcome<String> {
+/// Reads a page, and names it in any failure.
+pub fn read(file: &Path) -> Outcome<String> {
     fs::read_to_string(file)
         .or_fail("a page of the book cannot be read")
         .map_err(|failure| failure.at(file.display()))
