@@ -14,7 +14,7 @@ use super::words::{
     is_number, looks_like_term, means, means_empty, means_index, means_log, means_names, means_node,
     means_role, means_state, means_term, words,
 };
-use super::{NODES_MAX, Unreadable};
+use super::{NODES_MAX, Unreadable, pair};
 
 /// A line of titles with single blanks between them has at most so many, besides those such as `votedFor`. A longer one is a sentence.
 const TITLES_MAX: usize = 4;
@@ -53,7 +53,7 @@ pub(crate) fn arrange(lines: &mut Vec<Line>, readings: &mut Vec<Reading>) -> Res
         titles = cells_or_words(header);
         indexes = indexes_of(header);
         if indexes.is_empty() && is_title(&titles, means_index) && is_title(&titles, means_term) {
-            return Err(Unreadable::new(header.number, &header.written, one_line_for_each_node(), None));
+            return Err(header.refuse(one_line_for_each_node()));
         }
     }
     let mut body = body_of(header.as_deref(), below)?;
@@ -210,7 +210,7 @@ fn cells_between_blanks(header: &Line, titles: &[String], line: &Line) -> Result
     if has_later_column && cells.len() < titles.len() && numbers_in(&line.text) > 0 {
         let what =
             t!("The lab cannot tell which cell of this line is empty. Write a dash in each empty cell.");
-        return Err(Unreadable::new(line.number, &line.written, what.into(), None));
+        return Err(line.refuse(what.into()));
     }
     Ok(cells)
 }
@@ -255,8 +255,15 @@ fn columns_of(titles: &[String], has_indexes: bool, body: &[&mut Line]) -> Optio
     let cells = |place: usize| body.iter().map(move |line| line.cell(place)).filter(|cell| !cell.is_empty());
     let mut log = None;
     if !has_indexes {
+        // A pair in a cell looks like a log of two entries, unless its row has more of them.
+        let has_pairs =
+            |line: &&mut Line| line.cells.iter().filter(|cell| pair::count(cell) == 1).count() > 1;
+        if titles.is_empty() && body.iter().any(has_pairs) {
+            return None;
+        }
+        let is_list = |cell: &&str| words(cell).iter().filter(|word| word.can_be_entry()).count() > 1;
         let has_lists = |&place: &usize| {
-            let lists = cells(place).filter(|cell| numbers_in(cell) > 1).count();
+            let lists = cells(place).filter(is_list).count();
             lists > 0 && (!titles.is_empty() || 2 * lists >= body.len())
         };
         let lists: Vec<usize> = (0..width).filter(has_lists).collect();
@@ -380,7 +387,7 @@ fn transpose(lines: &mut Vec<Line>, top: usize) -> Result<(), Unreadable> {
             let what = t!(
                 "The lab cannot tell which node has these entries. Write a term or a dash below each name."
             );
-            return Err(Unreadable::new(line.number, &line.written, what.into(), None));
+            return Err(line.refuse(what.into()));
         }
         for (place, log) in made.iter_mut().enumerate() {
             log.push(' ');

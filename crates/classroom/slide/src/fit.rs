@@ -81,8 +81,8 @@ fn is_meant_as_log(row: &Row, family: Option<&Shape>) -> bool {
     let is_among_free_names = is_free_name(&row.shape()) && family.is_some_and(is_free_name);
     let has_name = row.shape().is_counted() || (is_among_free_names && !means(&row.name, means_state));
     // `Question 3: 10 points` is a heading, but `3: 1 x 2` has a typo.
-    let has_entries =
-        row.has_log() && !row.has_blank_cells && (row.flaw.is_none() || row.stage.log.len() > 1);
+    let has_other_words = row.flaw.is_some() || !row.remark_after_entries.is_empty();
+    let has_entries = row.has_log() && !row.has_blank_cells && (!has_other_words || row.stage.log.len() > 1);
     is_empty_log || is_misspelled_empty(row) || (has_name && row.has_colon && has_entries)
 }
 

@@ -8,7 +8,7 @@ use super::reading::Reading;
 use super::words::{
     can_be_name, is_number, looks_like_term, means, means_empty, means_log, means_state, words,
 };
-use super::{decimals, packed, plain};
+use super::{Unreadable, decimals, packed, plain};
 
 /// What stands between the cells of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,6 +52,10 @@ impl Line {
     /// Whether it has further cells, and all of them are empty.
     pub(crate) fn has_only_first_cell(&self) -> bool {
         self.cells.len() > 1 && self.cells[1..].iter().all(String::is_empty)
+    }
+
+    pub(crate) fn refuse(&self, what: String) -> Unreadable {
+        Unreadable::new(self.number, &self.written, what, None)
     }
 
     pub(crate) fn cell(&self, column: usize) -> &str {

@@ -13,8 +13,10 @@
 //!
 //! 1. `grid` turns the text into lines with cells. `markup` removes Markdown and LaTeX for it, and `packed` finds the rows in
 //!    lists of lists. `stacked` reads slides that have three rows for each log. `decimals` turns `2.0` into `2`.
-//! 2. `columns` says what each column is, and `pairs` finds the terms in entries such as `(2,1)`.
-//! 3. `row_reader` makes a `row` of the `words` of each line. `sheet` joins the rows that belong together.
+//! 2. `columns` says what each column is, and `pairs` replaces each `pair` such as `(2,1)` by its term. `label` reads
+//!    numbers such as `t1`, in a pair or alone.
+//! 3. `row_reader` makes a `row` of the `words` of each line, and `remark` reads the text after its entries. `sheet` joins the
+//!    rows that belong together.
 //! 4. `fit` compares the `name` of each row with the others, and says which rows are logs. `holes` checks their first cells.
 //! 5. `numbering` counts terms and indexes as the lab does.
 //!
@@ -29,13 +31,16 @@ mod fit;
 mod grid;
 mod history;
 mod holes;
+mod label;
 mod markup;
 mod more_nodes;
 mod name;
 mod numbering;
 mod packed;
+mod pair;
 mod pairs;
 mod reading;
+mod remark;
 mod row;
 mod row_reader;
 mod sheet;

@@ -1,8 +1,8 @@
 //! Texts in which a line is not a row: lists of lists from a program, and copies from a PDF that have lost their line ends.
 
 use super::grid::{Line, cells_of_csv};
-use super::plain;
 use super::words::is_number;
+use super::{label, pair, plain};
 
 /// A name and a log that a PDF has glued together have at least so many digits.
 const GLUED_DIGITS_MIN: usize = 4;
@@ -74,12 +74,17 @@ fn starts_of_names(text: &str) -> Vec<usize> {
     let mut starts = Vec::new();
     let mut last: Option<(&str, u32)> = None;
     let mut rest = text;
+    let has_pairs = pair::count(text) > 1;
     while let Some(at) = rest.find(|c: char| c.is_alphabetic()) {
         let start = text.len() - rest.len() + at;
         let (stem, after) = split_while(&rest[at..], char::is_alphabetic);
         let (digits, after) = split_while(after, |c| c.is_ascii_digit());
         rest = after;
         let Ok(number) = digits.parse::<u32>() else { continue };
+        // `T1:1 T3:2` is one log.
+        if has_pairs && label::number(&text[start..]).is_some() {
+            continue;
+        }
         let log = after.trim_start_matches([' ', ':', '=', '[']);
         if !log.starts_with(|c: char| c.is_ascii_digit()) && !log.starts_with("empty") {
             continue;

@@ -1,28 +1,17 @@
-//! Logs in which each entry has its index, too: `(2,1)`, `<1,2,add>`, `1.2` or `2:1`.
+//! Logs in which each entry is a `pair`, usually of its index and its term.
 //!
-//! Slides have both orders. The number that counts up in each log is the index.
-
-use std::ops::Range;
+//! Slides have both orders. Unless a label says which is which, the number that counts up in each log is the index.
 
 use recraft_i18n::t;
 use recraft_protocol::types::Term;
 
-use super::Unreadable;
 use super::grid::Line;
+use super::label::Label;
+use super::pair::{self, Letters, Pair};
 use super::reading::Reading;
-use super::words::{length_in_brackets, words};
-
-/// A longer text in brackets is not an entry.
-const PAIR_MAX: usize = 80;
-
-struct Pair {
-    /// Its place in the line.
-    bytes: Range<usize>,
-    /// An entry can also be only a term with a command.
-    numbers: Vec<Term>,
-    command: String,
-    has_brackets: bool,
-}
+use super::row::indexes_or_terms;
+use super::words::{is_number, words};
+use super::{Unreadable, remark, row_reader};
 
 /// Replaces each pair by its term. If both orders fit, `is_swapped` takes the less likely one.
 pub(crate) fn to_terms(
@@ -30,27 +19,34 @@ pub(crate) fn to_terms(
     is_swapped: bool,
     readings: &mut Vec<Reading>,
 ) -> Result<(), Unreadable> {
-    let pairs: Vec<Vec<Pair>> = lines.iter().map(|line| pairs_of(&line.text)).collect();
-    let Some(first) = pairs.iter().position(|pairs| pairs.len() > 1) else { return Ok(()) };
-    let start = &pairs[first][0].numbers;
-    let fits = |pairs: &[Pair], index: usize| {
-        let counts = |(pair, nth): (&Pair, Term)| {
-            pair.numbers.len() == start.len()
-                && (start.len() == 1 || start[index].checked_add(nth) == Some(pair.numbers[index]))
-        };
-        pairs.iter().zip(0..).all(counts)
-    };
-    // A single `5.4` can also be the number of a section.
-    let is_log = |pairs: &[Pair]| pairs.len() > 1 || pairs.iter().any(|pair| pair.has_brackets);
-    let misfit = |index: usize| pairs.iter().position(|pairs| is_log(pairs) && !fits(pairs, index));
+    let letters = meaning_of_letters(lines);
+    let pairs: Vec<Vec<Pair>> = lines.iter().map(|line| pair::in_line(&line.text, letters)).collect();
+    let Some(first) = first_log(lines, &pairs) else { return Ok(()) };
+    let model = &pairs[first][0];
+    let start: Vec<Term> = model.numbers.iter().map(|number| number.value).collect();
     let last = start.len() - 1;
+    let fits = |pairs: &[Pair], index: usize| {
+        let is_alike = |pair: &Pair| {
+            pair.numbers.len() == start.len() && (pair.has_brackets || pair.has_labels_of(model))
+        };
+        pairs.iter().all(is_alike)
+            && (last == 0
+                || (counts_up(pairs, index, start[index])
+                    && pairs.iter().all(|pair| pair.can_have_index_at(index))))
+    };
+    let is_log = |pairs: &[Pair]| match pairs {
+        [] => false,
+        // A single `5.4` can also be the number of a section, and a sentence can mention `(index 3, term 2)`.
+        [only] => only.has_brackets && (model.has_label() || !only.has_label()),
+        _ => true,
+    };
+    let misfit = |index: usize| pairs.iter().position(|pairs| is_log(pairs) && !fits(pairs, index));
     let index = match (misfit(0), misfit(last)) {
         (Some(one), Some(other)) => {
-            let line = &lines[one.max(other)];
             let what = t!(
                 "One number of each pair must be the index. It must count up by 1, from the same start in each log."
             );
-            return Err(Unreadable::new(line.number, &line.written, what.into(), None));
+            return Err(lines[one.max(other)].refuse(what.into()));
         }
         (None, Some(_)) => 0,
         // If both numbers count up, the index is the one that starts lower.
@@ -60,24 +56,13 @@ pub(crate) fn to_terms(
     if last > 0 {
         let can_swap = misfit(last - index).is_none() && start[0] != start[last];
         readings.push(Reading::Pairs { is_index_first: index == 0, can_swap });
+    } else if can_be_only_indexes(&pairs, start[0]) {
+        return Err(lines[first].refuse(indexes_or_terms()));
     }
     let mut unknown: Vec<&str> = Vec::new();
     for (line, pairs) in lines.iter_mut().zip(&pairs).filter(|(_, pairs)| fits(pairs, index)) {
-        let (Some(first), Some(final_pair)) = (pairs.first(), pairs.last()) else { continue };
-        let mut entries = String::new();
-        for pair in pairs {
-            let term = pair.numbers[last - index];
-            let with_command = format!(" {term}({})", pair.command);
-            if words(&with_command).first().is_some_and(|entry| entry.operation().is_some()) {
-                entries.push_str(&with_command);
-            } else {
-                entries.push_str(&format!(" {term}"));
-                if !pair.command.is_empty() {
-                    unknown.push(&pair.command);
-                }
-            }
-        }
-        line.text.replace_range(first.bytes.start..final_pair.bytes.end, &entries);
+        line.text = with_terms(line, pairs, last - index)?;
+        unknown.extend(pairs.iter().filter(|pair| loses_words(pair)).map(|pair| pair.command.as_str()));
     }
     if !unknown.is_empty() {
         readings.push(Reading::words_left_out(&unknown.join(" ")));
@@ -88,67 +73,96 @@ pub(crate) fn to_terms(
     Ok(())
 }
 
-/// The pairs of a line, if only separators stand between them.
-fn pairs_of(text: &str) -> Vec<Pair> {
-    let mut pairs: Vec<Pair> = Vec::new();
-    let mut at = 0;
-    while let Some(c) = text[at..].chars().next() {
-        let begins_word = !text[..at].ends_with(|c: char| c.is_alphanumeric() || c == '.');
-        let pair = if begins_word { in_brackets(text, at).or_else(|| with_sign(text, at)) } else { None };
-        if let Some(pair) = pair {
-            let gap = pairs.last().map_or("", |last| &text[last.bytes.end..at]);
-            if !words(gap).is_empty() {
-                return Vec::new();
+/// `2(t=1)` is a write if the text also has one such as `1(x=3)`, outside any pair with an index.
+fn meaning_of_letters(lines: &[Line]) -> Letters {
+    let has_write = |text: &str| words(text).iter().any(|word| word.operation().is_some());
+    for line in lines {
+        let mut from = 0;
+        let pairs = pair::in_line(&line.text, Letters::AreLabels);
+        for pair in pairs.iter().filter(|pair| pair.numbers.len() > 1 || pair.has_label()) {
+            if has_write(&line.text[from..pair.bytes.start]) {
+                return Letters::AreKeys;
             }
-            at = pair.bytes.end;
-            pairs.push(pair);
-        } else if c == '(' {
-            at += 1 + length_in_brackets(&text[at + 1..]);
-        } else {
-            at += c.len_utf8();
+            from = pair.bytes.end;
+        }
+        if has_write(&line.text[from..]) {
+            return Letters::AreKeys;
         }
     }
-    pairs
+    Letters::AreLabels
 }
 
-/// `(2,1)`, `<1,2,add>` or `(1, x←3)`.
-fn in_brackets(text: &str, at: usize) -> Option<Pair> {
-    let opening = text[at..].chars().next()?;
-    let start = at + opening.len_utf8();
-    let rest = &text[start..];
-    let rest = &rest[..rest.char_indices().nth(PAIR_MAX).map_or(rest.len(), |(end, _)| end)];
-    let (inside, closing) = match opening {
-        '(' => (rest[..length_in_brackets(rest)].strip_suffix(')')?, ')'),
-        '<' => (rest.split_once('>')?.0, '>'),
-        '⟨' => (rest.split_once('⟩')?.0, '⟩'),
-        '[' => (rest.split_once(']')?.0, ']'),
-        _ => return None,
+/// The first line which shows that the entries of this text are pairs.
+fn first_log(lines: &[Line], pairs: &[Vec<Pair>]) -> Option<usize> {
+    // Alone in its line, `[1,1]` is a log of two entries, and `T1:1` is a name with one entry.
+    let is_clear_alone = |place: &usize| {
+        let [only] = &pairs[*place][..] else { return false };
+        let text = &lines[*place].text;
+        let is_one_word = !text[only.bytes.clone()].contains(' ');
+        let follows_name = text[..only.bytes.start].trim_end().ends_with(':');
+        only.has_label() && only.numbers.len() > 1 && (only.has_brackets || (is_one_word && follows_name))
     };
-    let (first, mut command) = inside.split_once(',')?;
-    let mut numbers = vec![first.trim().parse().ok()?];
-    let (second, more) = command.split_once(',').unwrap_or((command, ""));
-    if let Ok(number) = second.trim().parse() {
-        numbers.push(number);
-        command = more;
+    let first =
+        pairs.iter().position(|pairs| pairs.len() > 1).or_else(|| (0..lines.len()).find(is_clear_alone))?;
+    // A question below plain logs can mention some of their entries.
+    let model = &pairs[first][0];
+    let is_from_start = |place: usize| model.can_have_index_at(place) && model.numbers[place].value <= 1;
+    if model.has_label() && model.numbers.len() > 1 && !is_from_start(0) && !is_from_start(1) {
+        let is_plain_log = |line: &Line| {
+            row_reader::read(line).is_some_and(|row| !row.stage.log.is_empty() && row.fault().is_none())
+        };
+        let plain_logs =
+            lines.iter().zip(pairs).filter(|(line, pairs)| pairs.is_empty() && is_plain_log(line));
+        if plain_logs.count() > pairs.iter().filter(|pairs| !pairs.is_empty()).count() {
+            return None;
+        }
     }
-    let command = command.trim().trim_matches(['"', '\'']);
-    // With a third number, it is a whole log.
-    if command.starts_with(|c: char| c.is_ascii_digit()) {
-        return None;
-    }
-    let bytes = at..start + inside.len() + closing.len_utf8();
-    Some(Pair { bytes, numbers, command: command.into(), has_brackets: true })
+    Some(first)
 }
 
-/// `1.2`, `2:1`, `2/1` or `1@2`.
-fn with_sign(text: &str, at: usize) -> Option<Pair> {
-    let digits = |text: &str| text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
-    let (first, rest) = text[at..].split_at(digits(&text[at..]));
-    let rest = rest.strip_prefix(['.', ':', '/', '@'])?;
-    let (second, rest) = rest.split_at(digits(rest));
-    if rest.starts_with(|c: char| c.is_alphabetic() || ".:/".contains(c)) {
-        return None;
+fn counts_up(pairs: &[Pair], place: usize, start: Term) -> bool {
+    pairs.iter().zip(0..).all(|(pair, nth)| start.checked_add(nth) == Some(pair.numbers[place].value))
+}
+
+/// Whether pairs with one number can lack their terms, or have them in words that the lab does not know: `(1,e1) (2,e1)`.
+fn can_be_only_indexes(pairs: &[Vec<Pair>], start: Term) -> bool {
+    let has_label = |label| pairs.iter().flatten().any(|pair| pair.numbers[0].label == Some(label));
+    let logs = || pairs.iter().filter(|pairs| pairs.iter().all(|pair| pair.numbers.len() == 1));
+    let is_in_doubt = logs().all(|pairs| counts_up(pairs, 0, start) && pairs.iter().all(loses_words));
+    has_label(Label::Index) || (is_in_doubt && !has_label(Label::Term))
+}
+
+fn loses_words(pair: &Pair) -> bool {
+    let entry = format!("1({})", pair.command);
+    !pair.command.is_empty() && words(&entry).first().is_none_or(|entry| entry.operation().is_none())
+}
+
+/// The text of a line, with each pair replaced by its number at this place.
+fn with_terms(line: &Line, pairs: &[Pair], place: usize) -> Result<String, Unreadable> {
+    let Some(first) = pairs.first() else { return Ok(line.text.clone()) };
+    let has_indexes = first.numbers.len() > 1;
+    let mut from = first.bytes.start;
+    let mut text = line.text[..from].to_owned();
+    // A number before the first index is not an entry.
+    if has_indexes && text.trim_end().ends_with(|c: char| c.is_ascii_digit()) {
+        text.push(':');
     }
-    let numbers = vec![first.parse().ok()?, second.parse().ok()?];
-    Some(Pair { bytes: at..text.len() - rest.len(), numbers, command: String::new(), has_brackets: false })
+    for pair in pairs {
+        let gap = &line.text[from..pair.bytes.start];
+        if !words(gap).is_empty() {
+            text.push(' ');
+            text.push_str(gap);
+        }
+        text.push_str(&format!(" {}", pair.numbers[place].value));
+        if !pair.command.is_empty() && !loses_words(pair) {
+            text.push_str(&format!("({})", pair.command));
+        }
+        from = pair.bytes.end;
+    }
+    let rest = &line.text[from..];
+    if has_indexes && !remark::can_begin(rest) && words(rest).first().is_some_and(|word| is_number(word.text))
+    {
+        return Err(line.refuse(indexes_or_terms()));
+    }
+    Ok(text + rest)
 }

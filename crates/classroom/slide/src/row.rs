@@ -56,6 +56,10 @@ pub(crate) struct Row {
     pub(crate) commands: Vec<Operation>,
     /// The words in brackets after its name that mean nothing to the lab.
     pub(crate) remarks: Vec<String>,
+    /// The part of the text after its entries that means nothing to the lab.
+    pub(crate) remark_after_entries: String,
+    /// How many of its entries are written like `T2`.
+    pub(crate) labelled_terms: usize,
     /// The first word that is wrong in a log, as a whole sentence.
     pub(crate) flaw: Option<String>,
 }
@@ -123,6 +127,7 @@ impl Row {
             self.stage.commit = self.stage.log.len() as Index + rest.stage.commit;
         }
         self.stage.log.extend_from_slice(&rest.stage.log);
+        self.labelled_terms += rest.labelled_terms;
         self.has_ended |= rest.has_ended;
         self.is_down |= rest.is_down;
         self.digits.clone_from(&rest.digits);
@@ -169,6 +174,10 @@ impl Row {
         }
         if !self.has_log() {
             return Some(t!("This line has no entries. If the log is empty, write “empty”.").into());
+        }
+        // In `1 t1 2 t3`, some of the numbers are not terms.
+        if (1..self.stage.log.len()).contains(&self.labelled_terms) {
+            return Some(indexes_or_terms());
         }
         if self.is_glued() {
             return Some(t!("Put a space between the terms.").into());
@@ -243,6 +252,10 @@ impl Row {
 
 pub(crate) fn too_long() -> String {
     t!("A log can have at most {limit} entries.", limit = STAGED_ENTRIES_MAX)
+}
+
+pub(crate) fn indexes_or_terms() -> String {
+    t!("Are these numbers indexes or terms? Write only the term of each entry, or put a t before each term, as in (3, t2).").into()
 }
 
 pub(crate) fn hole() -> String {

@@ -13,11 +13,22 @@ use super::words::{
     Word, can_be_name, is_number, is_preposition, looks_like_term, means_down, means_empty, means_follower,
     means_index, means_leader, means_log, means_node, means_role, means_term, words,
 };
-use super::{TERM_MAX, shortened};
+use super::{TERM_MAX, label, remark, shortened};
 
 /// `None` for a line without words.
 pub(crate) fn read(line: &Line) -> Option<Row> {
-    let text = with_dashes_in_gaps(&line.text).replace("[]", " - ").replace("[ ]", " - ");
+    let mut row = read_text(&line.text)?;
+    if row.flaw.is_some() {
+        let last_cell = line.cells.iter().rfind(|cell| !cell.is_empty()).map_or("", String::as_str);
+        row = remark::read(&line.text, last_cell).unwrap_or(row);
+    }
+    let has_blank_cells = row.stage.log.is_empty() && line.has_only_first_cell();
+    Some(Row { line: line.number, written: line.written.clone(), has_blank_cells, ..row })
+}
+
+/// The row of a text that has no remark after its entries.
+pub(crate) fn read_text(text: &str) -> Option<Row> {
+    let text = with_dashes_in_gaps(text).replace("[]", " - ").replace("[ ]", " - ");
     let all_words = words(&text);
     if all_words.is_empty() {
         return None;
@@ -31,8 +42,7 @@ pub(crate) fn read(line: &Line) -> Option<Row> {
             words.extend_from_slice(phrase);
         }
     }
-    let row = Row { line: line.number, written: line.written.clone(), ..Row::default() };
-    let mut reader = Reader { row, rest: &words, name: Vec::new(), name_has_ended: false };
+    let mut reader = Reader { row: Row::default(), rest: &words, name: Vec::new(), name_has_ended: false };
     if has_several_lists(&words) {
         reader.row.flaw = Some(one_line_for_each_node());
     }
@@ -47,7 +57,6 @@ pub(crate) fn read(line: &Line) -> Option<Row> {
     let mut row = reader.row;
     row.name = name::of_words(&reader.name);
     row.remarks.append(&mut remarks);
-    row.has_blank_cells = row.stage.log.is_empty() && line.has_only_first_cell();
     Some(row)
 }
 
@@ -124,10 +133,10 @@ impl Reader<'_> {
             text if means_follower(text) => self.take_follower(word),
             text if means_index(text) && self.name.is_empty() => self.row.says_index = true,
             text if means_node(text) && is_label && self.name.is_empty() => self.take_node(word),
-            _ if self.is_term_with_letter(word) => return self.add_entry(word, &word.text[1..]),
+            _ if self.is_term_with_letter(word) => return self.add_entry(word),
             _ if is_label && self.is_remark(word) => self.row.remarks.push(word.text.into()),
             _ if self.is_name(word) => self.add_to_name(word),
-            text if is_number(text) => return self.add_entry(word, word.text),
+            text if is_number(text) => return self.add_entry(word),
             text if text.contains("..") || text.contains(['…', '⋯']) => {
                 return Err(
                     t!("The lab cannot know which entries the dots stand for. Write each entry.").into()
@@ -296,7 +305,7 @@ impl Reader<'_> {
     }
 
     /// Adds an entry. An unreadable command gets a placeholder, so that its row is refused and not taken for the indexes.
-    fn add_entry(&mut self, word: &Word<'_>, digits: &str) -> Result<(), String> {
+    fn add_entry(&mut self, word: &Word<'_>) -> Result<(), String> {
         if self.row.has_ended {
             return Err(hole());
         }
@@ -305,11 +314,14 @@ impl Reader<'_> {
         }
         self.row.digits = None;
         if word.brackets.is_none() && Digits::can_be_terms(word.text) && is_number(word.text) {
-            self.row.digits = Some(Digits { text: digits.into(), is_whole: word.preceded_by == Some('[') });
+            self.row.digits =
+                Some(Digits { text: word.text.into(), is_whole: word.preceded_by == Some('[') });
         }
         let placeholder = || Operation::Get { key: "?".into() };
         let operation = word.brackets.map(|_| word.operation().unwrap_or_else(placeholder));
-        self.row.stage.log.push(StagedEntry { term: digits.parse().unwrap_or(Term::MAX), operation });
+        let (term, _) = label::number(word.text).ok_or_else(|| not_a_term(word.text))?;
+        self.row.stage.log.push(StagedEntry { term: term.value, operation });
+        self.row.labelled_terms += usize::from(term.label.is_some());
         if word.brackets.is_some() && word.operation().is_none() {
             return Err(t!("Write a key, an arrow and a value in the brackets.").into());
         }

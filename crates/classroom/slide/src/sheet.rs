@@ -7,8 +7,8 @@ use super::grid::{self, Line};
 use super::markup::error_cell;
 use super::name::Shape;
 use super::reading::Reading;
-use super::row::{Part, Row};
-use super::words::is_number;
+use super::row::{Part, Row, indexes_or_terms};
+use super::words::{is_number, words};
 use super::{NODES_MAX, Unreadable, columns, correction, fit, holes, pairs, row_reader, stacked};
 
 /// The most rows and columns. A table can have one of them for each of 1,000 entries, and text around it.
@@ -50,7 +50,7 @@ impl Sheet {
             lines.get(GRID_MAX).or_else(|| lines.iter().find(|line| line.cells.len() > GRID_MAX))
         {
             let what = t!("The text can have at most {limit} rows and {limit} columns.", limit = GRID_MAX);
-            return Err(Unreadable::new(line.number, &line.written, what, None));
+            return Err(line.refuse(what));
         }
         columns::arrange(&mut lines, &mut readings)?;
         pairs::to_terms(&mut lines, is_swapped, &mut readings)?;
@@ -69,6 +69,7 @@ impl Sheet {
         );
         sheet.find_glued_digits();
         sheet.check_logs()?;
+        sheet.check_counting_logs()?;
         let guesses = holes::check_first_cells(&sheet, &lines)?;
         sheet.readings.extend(guesses);
         Ok(sheet)
@@ -223,7 +224,30 @@ impl Sheet {
         if !remarks.is_empty() {
             self.readings.push(Reading::words_left_out(&remarks.join(" ")));
         }
+        let after_entries = self.logs().map(|row| row.remark_after_entries.as_str());
+        let after_entries: Vec<&str> = after_entries.filter(|remark| !remark.is_empty()).collect();
+        if !after_entries.is_empty() {
+            self.readings.push(Reading::words_left_out(&after_entries.join("; ")));
+        }
         Ok(())
+    }
+
+    /// If each log is 1, 2, 3 and so on, and loses one word or number for each entry, the lab has probably read the indexes.
+    fn check_counting_logs(&self) -> Result<(), Unreadable> {
+        let Some(first) = self.logs().find(|row| row.stage.log.len() > 1) else { return Ok(()) };
+        for (place, row) in self.rows.iter().enumerate().filter(|(_, row)| row.part == Part::Log) {
+            let entries = row.stage.log.len();
+            let counts = row.stage.log.iter().zip(1..).all(|(entry, index)| entry.term == index);
+            let loses_row = self
+                .rows
+                .get(place + 1)
+                .is_some_and(|below| below.part == Part::LeftOut && below.stage.log.len() == entries);
+            let loses_remark = words(&row.remark_after_entries).len() == entries;
+            if !counts || row.labelled_terms > 0 || !(loses_row || loses_remark) {
+                return Ok(());
+            }
+        }
+        Err(first.refuse(indexes_or_terms()))
     }
 }
 

@@ -4,6 +4,8 @@ use std::net::Ipv4Addr;
 
 use recraft_protocol::machine::Operation;
 
+use super::label;
+
 /// Slides from PowerPoint have the arrow of its own font.
 pub(crate) const ARROWS: [&str; 6] = ["←", "⟵", "\u{f0df}", "<-", ":=", "="];
 /// Only such a short word before an arrow is a key. So `x=3` is a write, and `term=3` is not.
@@ -178,7 +180,7 @@ pub(crate) fn means_log(word: &str) -> bool {
 }
 
 pub(crate) fn means_term(word: &str) -> bool {
-    matches!(word, "term" | "terms" | "currentterm" | "mandato" | "término" | "任期" | "当前任期")
+    matches!(word, "term" | "terms" | "currentterm" | "mandato" | "término" | "termino" | "任期" | "当前任期")
 }
 
 /// Whether the word names something that a node has besides its log.
@@ -241,7 +243,7 @@ pub(crate) fn is_number(text: &str) -> bool {
 
 /// `T2` can be an entry of term 2.
 pub(crate) fn looks_like_term(text: &str) -> bool {
-    text.strip_prefix(['t', 'T']).is_some_and(is_number)
+    label::term(text).is_some()
 }
 
 /// Whether a line can have this key or value.
@@ -257,6 +259,10 @@ impl Word<'_> {
     /// Whether it looks like `set(x, 5)`, `get(x)` or `x←5`.
     pub(crate) fn is_command(&self) -> bool {
         self.value.is_some() || (is_verb(self.text) && self.brackets.is_some())
+    }
+
+    pub(crate) fn can_be_entry(&self) -> bool {
+        is_number(self.text) || looks_like_term(self.text)
     }
 
     /// Whether a colon or an equals sign says that the name of the row ends here.

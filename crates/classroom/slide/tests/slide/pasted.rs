@@ -9,7 +9,11 @@ use recraft_slide::{Change, Reading, Slide};
 
 use crate::slides::random_rows;
 
-const FORMS: [&str; 2] = [include_str!("pasted_forms.txt"), include_str!("pasted_variants.txt")];
+const FORMS: [&str; 3] = [
+    include_str!("pasted_forms.txt"),
+    include_str!("pasted_variants.txt"),
+    include_str!("pasted_labels.txt"),
+];
 
 struct Form {
     name: &'static str,
