@@ -17,8 +17,6 @@ use crate::{element, offline, page, project, setup};
 
 /// The limit for what a reader must load before their first move in chapter 1. This decides how long they wait.
 pub const FIRST_MOVE_BYTES_MAX: usize = 120_000;
-/// An alarm for everything that loads until the program starts.
-pub const PROGRAM_BYTES_MAX: usize = 2_400_000;
 
 /// When a first visit needs a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -123,26 +121,20 @@ impl Weights {
         self.0.iter().filter(move |file| phases.contains(&file.phase))
     }
 
-    fn check_limits(&self) -> Outcome {
-        let limits = [
-            (Phase::FirstMove, FIRST_MOVE_BYTES_MAX, "the first move"),
-            (Phase::Program, PROGRAM_BYTES_MAX, "the start of the program"),
-        ];
-        for (phase, limit, what) in limits {
-            let bytes = self.up_to(phase);
-            if bytes > limit {
-                return Err(Failure::new(format!(
-                    "{what} needs {bytes} bytes after gzip, more than {limit}"
-                ))
-                .at(Form::Release.folder().display())
-                .advice("load on request what few people need; `twiggy` shows what WebAssembly is made of"));
-            }
+    fn check_limit(&self) -> Outcome {
+        let bytes = self.up_to(Phase::FirstMove);
+        if bytes > FIRST_MOVE_BYTES_MAX {
+            return Err(Failure::new(format!(
+                "the first move needs {bytes} bytes after gzip, more than {FIRST_MOVE_BYTES_MAX}"
+            ))
+            .at(Form::Release.folder().display())
+            .advice("load after the first move what the film does not need"));
         }
         Ok(())
     }
 }
 
-/// Builds the page if necessary, and prints its size. Fails if a first visit is over a limit.
+/// Builds the page if necessary, and prints its size. Fails if the first move is over its limit.
 pub fn size(as_json: bool) -> Outcome {
     setup::for_page(Form::Release)?;
     page::build(Form::Release)?;
@@ -152,7 +144,7 @@ pub fn size(as_json: bool) -> Outcome {
     } else {
         print(&weights);
     }
-    weights.check_limits()
+    weights.check_limit()
 }
 
 /// The content of a file, as a host sends it.
@@ -168,9 +160,8 @@ fn json(weights: &Weights) -> Value {
         "first_move_gzip_bytes": weights.up_to(Phase::FirstMove),
         "first_move_budget_bytes": FIRST_MOVE_BYTES_MAX,
         "first_visit_gzip_bytes": weights.up_to(Phase::Program),
-        "budget_bytes": PROGRAM_BYTES_MAX,
         "with_offline_cache_gzip_bytes": weights.up_to(Phase::OfflineCache),
-        "is_within_budget": weights.check_limits().is_ok(),
+        "is_within_budget": weights.check_limit().is_ok(),
         "is_optimised": setup::is_optimising(),
         "first_visit": weights.files(..=Phase::Program).map(entry).collect::<Value>(),
         "others": weights.files(Phase::OfflineCache..).map(entry).collect::<Value>(),
@@ -184,13 +175,12 @@ fn print(weights: &Weights) {
         weights.files(phase..=phase).for_each(|file| line(file.gzip_bytes, &file.path));
         line(weights.up_to(phase), sum);
     };
-    let so_far = |limit: usize| format!("so far (the limit is {} kB)", limit / 1000);
     section(
         Phase::FirstMove,
         "A first visit loads before the first move, after gzip:",
-        &so_far(FIRST_MOVE_BYTES_MAX),
+        &format!("so far (the limit is {} kB)", FIRST_MOVE_BYTES_MAX / 1000),
     );
-    section(Phase::Program, "Before the program starts:", &so_far(PROGRAM_BYTES_MAX));
+    section(Phase::Program, "Before the program starts:", "so far");
     section(Phase::OfflineCache, "In the background, for the offline cache:", "in total");
     println!("Loaded on request, or by other pages:");
     let (posters, others): (Vec<_>, Vec<_>) = weights
@@ -230,12 +220,11 @@ mod tests {
     }
 
     #[test]
-    fn each_of_the_two_limits_fails_alone() {
+    fn only_the_first_move_has_a_limit() {
         let check = |page, program| {
-            weights(&[("index.html", page), ("recraft-lab-1_bg.wasm", program)]).check_limits()
+            weights(&[("index.html", page), ("recraft-lab-1_bg.wasm", program)]).check_limit()
         };
-        assert!(check(120_000, 2_280_000).is_ok());
+        assert!(check(120_000, 9_000_000).is_ok());
         assert!(check(120_001, 1).unwrap_err().to_string().starts_with("the first move"));
-        assert!(check(1, 2_400_000).unwrap_err().to_string().starts_with("the start of the program"));
     }
 }

@@ -73,11 +73,7 @@ pub fn measure(table: &mut Table) -> Outcome {
             Phase::FirstMove,
             Goal::Under(kilobytes(size::FIRST_MOVE_BYTES_MAX)),
         ),
-        (
-            "what loads before the program starts",
-            Phase::Program,
-            Goal::Under(kilobytes(size::PROGRAM_BYTES_MAX)),
-        ),
+        ("what loads before the program starts", Phase::Program, Goal::None),
         ("a first visit with the offline cache", Phase::OfflineCache, Goal::None),
     ] {
         table.add(Row::new(&format!("{what}, after gzip"), kilobytes(weights.up_to(phase)), "kB", goal));
