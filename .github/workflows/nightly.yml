@@ -22,7 +22,7 @@ jobs:
       SOAK_SEED: ${{ inputs.seed || github.run_id }}
     steps:
       - uses: actions/checkout@v7
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
         with:
           # Most users have the latest Rust, and a failure here does not stop publishing.
           version: stable

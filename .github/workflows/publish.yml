@@ -53,11 +53,13 @@ jobs:
               "Then choose 'Re-run failed jobs' here, which does not repeat the tests. On a free plan, the repository must be public."
             exit 1
           fi
-          echo "RECRAFT_LAB=$lab" >> "$GITHUB_ENV"
-          echo "RECRAFT_MANUAL=${lab%/}/book/" >> "$GITHUB_ENV"
-          echo "RECRAFT_SOURCE=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" >> "$GITHUB_ENV"
+          {
+            echo "RECRAFT_LAB=$lab"
+            echo "RECRAFT_MANUAL=${lab%/}/book/"
+            echo "RECRAFT_SOURCE=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+          } >> "$GITHUB_ENV"
       - uses: actions/checkout@v7
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
       - run: cargo xtask book
       - name: Put the lab at the root, and the book under book/
         run: |
@@ -85,7 +87,7 @@ jobs:
             packages: npm page file
     steps:
       - uses: actions/checkout@v7
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
         with:
           cache-key: ${{ matrix.packages }}
       - run: cargo xtask package ${{ matrix.packages }} --tag="$TAG"
@@ -166,7 +168,7 @@ jobs:
       - uses: actions/download-artifact@v8
         with:
           name: packages npm page file on ubuntu-24.04
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           # Trusted publishing needs npm 11.5.1 or later, which comes with this version.
           node-version: 26

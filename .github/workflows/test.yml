@@ -36,7 +36,7 @@ jobs:
           - e2e --browser firefox
     steps:
       - uses: actions/checkout@v7
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
         with:
           cache-key: ${{ matrix.parts }}
       - uses: taiki-e/install-action@v2
@@ -58,7 +58,7 @@ jobs:
           - soak e2e --browser firefox
     steps:
       - uses: actions/checkout@v7
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
         with:
           cache-key: ${{ matrix.tests }}
       - uses: taiki-e/install-action@v2
@@ -74,10 +74,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
-      - uses: ./.github/actions/rust
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 26
+      - uses: ./.github/actions/toolchains
       - run: sudo apt-get update && sudo apt-get install --yes hugo
       - run: cargo xtask test sites
 
@@ -88,7 +85,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
       - run: sudo apt-get update && sudo apt-get install --yes etcd-server
       - run: cargo xtask test etcd
 
@@ -98,13 +95,13 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
       - uses: taiki-e/install-action@v2
         with:
           tool: trunk@0.22.1
       - run: cargo xtask test trunk
 
-  # The part `scripts` has an older actionlint, from npm. This one also checks the inputs of actions and runs ShellCheck.
+  # The image has ShellCheck, too. `cargo xtask test workflows` runs the same versions on your machine.
   workflows:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
@@ -122,6 +119,6 @@ jobs:
         system: [macos-26, windows-2025]
     steps:
       - uses: actions/checkout@v7
-      - uses: ./.github/actions/rust
+      - uses: ./.github/actions/toolchains
       - run: cargo xtask build
       - run: cargo xtask test tidy native slow

@@ -9,7 +9,7 @@
 //! - [`site`] serves a folder, and [`serve`] builds and serves the page;
 //! - [`test`] runs each part of the test suite as a [`part_process`], and shows its [`progress`]. [`native`] runs the lints
 //!   and the native tests, [`stories`] runs the browser tests, [`scripts`] checks the
-//!   JavaScript and the workflows, [`etcd`] tests the reader of logs against a real server, and [`trunk`] compares the
+//!   JavaScript, [`workflows`] lints the workflows, [`etcd`] tests the reader of logs against a real server, and [`trunk`] compares the
 //!   two ways to build the page. [`controls`] and [`long_files`] only report. [`ignored`] finds the tests that `cargo test`
 //!   leaves out, and [`soak`] chooses the parts of a soak run;
 //! - [`size`] measures the page, [`bundle`] packs it into one file, and [`package`] makes the packages of a release;
@@ -61,3 +61,4 @@ pub mod test;
 mod tests;
 pub mod trunk;
 pub mod words;
+pub mod workflows;

@@ -1,4 +1,4 @@
-//! `cargo xtask test scripts`: checks the JavaScript of the project, the format of its style sheets, and the workflows.
+//! `cargo xtask test scripts`: checks the JavaScript of the project, and the format of its style sheets.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -7,8 +7,8 @@ use crate::failure::Outcome;
 use crate::process::{cargo_natively, command, run};
 use crate::{project, setup};
 
-/// Checks the format, the types and the usual mistakes of all scripts, and the format of the style sheets. Then checks the
-/// workflows, tests the scripts that read and draw code blocks, and compares our interpreter of rules with Node.js.
+/// Checks the format, the types and the usual mistakes of all scripts, and the format of the style sheets. Then
+/// tests the scripts that read and draw code blocks, and compares our interpreter of rules with Node.js.
 pub fn check() -> Outcome {
     let scripts = project::sources(&["*.js", "*.mjs", "*.d.ts"])?;
     let styles = project::sources(&["*.css"])?;
@@ -30,7 +30,6 @@ pub fn check() -> Outcome {
             ],
             scripts.iter().filter(is_script),
         ),
-        workflows(),
         code_blocks(),
         rules_against_node(),
     ];
@@ -61,10 +60,4 @@ fn rules_against_node() -> Command {
     let mut test = cargo_natively("test");
     test.args(["--test", "rules", "--", "browser::", "--ignored"]);
     test
-}
-
-fn workflows() -> Command {
-    let mut node = command("node");
-    node.arg(setup::script_checks().join("workflows.js")).arg(".github/workflows");
-    node
 }

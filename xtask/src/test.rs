@@ -8,7 +8,7 @@ use crate::part_process::{self, log_of};
 use crate::process::{self, cargo};
 use crate::progress::{Line, Progress};
 use crate::setup::{self, ForTests};
-use crate::{etcd, native, programs, project, scripts, size, stories, trunk, words};
+use crate::{etcd, native, programs, project, scripts, size, stories, trunk, words, workflows};
 
 /// A part of the checks. The fast and most useful ones come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -29,8 +29,10 @@ pub enum Part {
     Schemas,
     /// `recraft test` with programs in Go and Python, and the hook for MkDocs
     Programs,
-    /// Format, types and usual mistakes of the scripts, format of the style sheets, the workflows, the reader of code blocks, and our JavaScript against Node.js
+    /// Format, types and usual mistakes of the scripts, format of the style sheets, the reader of code blocks, and our JavaScript against Node.js
     Scripts,
+    /// GitHub's workflows, with actionlint and ShellCheck
+    Workflows,
     /// The main browser tests, in Chromium, on the quickly built page
     Stories,
     /// The search and the checks against stateright, and the lints of the benchmarks. Only with --all, like all parts below
@@ -54,7 +56,7 @@ pub enum Part {
 
 impl Part {
     /// What `cargo xtask test` runs without `--all`.
-    pub const USUAL: [Self; 10] = [
+    pub const USUAL: [Self; 11] = [
         Self::Format,
         Self::Clippy,
         Self::Tidy,
@@ -64,11 +66,15 @@ impl Part {
         Self::Schemas,
         Self::Programs,
         Self::Scripts,
+        Self::Workflows,
         Self::Stories,
     ];
 
     const fn runs_tests(self) -> bool {
-        !matches!(self, Self::Format | Self::Clippy | Self::Words | Self::Size | Self::Trunk)
+        !matches!(
+            self,
+            Self::Format | Self::Clippy | Self::Words | Self::Workflows | Self::Size | Self::Trunk
+        )
     }
 
     /// Whether `--name` chooses among its tests.
@@ -109,6 +115,7 @@ pub fn test(options: &Tests) -> Outcome {
     setup::for_tests(&ForTests {
         browsers: parts.iter().flat_map(|&part| options.browsers(part)).collect(),
         script_checks: parts.contains(&Part::Scripts),
+        workflow_checks: parts.contains(&Part::Workflows),
         languages: parts.contains(&Part::Programs) || parts.contains(&Part::Writers),
         bundlers: parts.contains(&Part::EndToEnd) || parts.contains(&Part::Sites),
         generators: parts.contains(&Part::Sites) && setup::generators::has_new_node(),
@@ -156,6 +163,7 @@ fn check(part: Part, options: &Tests) -> Outcome<Verdict> {
         Part::Schemas => native::schemas()?,
         Part::Programs => return programs::test(options),
         Part::Scripts => scripts::check()?,
+        Part::Workflows => return workflows::check(),
         Part::Comparisons => native::comparisons()?,
         Part::Crate => native::protocol_crate()?,
         Part::Writers => return programs::writers(),

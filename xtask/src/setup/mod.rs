@@ -3,7 +3,8 @@
 //!
 //! Only the tests install packages of the system, such as browsers, and they ask first.
 //!
-//! There is no tool manager, because you would have to install it first. This runs rustup, Cargo, npm, pip and `apt-get`.
+//! There is no tool manager, because you would have to install it first. This runs rustup, Cargo, npm, pip, micromamba
+//! and `apt-get`.
 
 mod browsers;
 mod debian;
@@ -13,6 +14,7 @@ mod mdbook;
 mod npm;
 mod rust;
 mod script_checks;
+pub mod workflow_checks;
 
 use crate::failure::Outcome;
 use crate::page::Form;
@@ -43,8 +45,10 @@ pub fn for_page(form: Form) -> Outcome {
 /// What the tests need, apart from the tools for the page.
 pub struct ForTests {
     pub browsers: Vec<Browser>,
-    /// The tools that check scripts and workflows.
+    /// The tools that check scripts.
     pub script_checks: bool,
+    /// actionlint and ShellCheck.
+    pub workflow_checks: bool,
     /// Go and Python, in which students write their programs.
     pub languages: bool,
     pub bundlers: bool,
@@ -71,6 +75,9 @@ pub fn for_tests(tests: &ForTests) -> Outcome {
     let from_system = system_packages(packages);
     if from_system.is_none() && !has_npm() {
         tools.clear();
+    }
+    if tests.workflow_checks {
+        tools.extend(workflow_checks::need());
     }
     if is_ci() && tests.browsers.contains(&Browser::Chromium) {
         tools.extend(browsers::missing_headless_shell());

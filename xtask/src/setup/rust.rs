@@ -55,7 +55,8 @@ mod tests {
     #[test]
     fn the_workflows_use_the_oldest_supported_rust() {
         let action =
-            YamlLoader::load_from_str(include_str!("../../../.github/actions/rust/action.yml")).unwrap();
+            YamlLoader::load_from_str(include_str!("../../../.github/actions/toolchains/action.yml"))
+                .unwrap();
         let pinned = action[0]["inputs"]["version"]["default"].as_str().unwrap();
         let (without_patch, _) = pinned.rsplit_once('.').unwrap_or_default();
         assert_eq!(without_patch, env!("CARGO_PKG_RUST_VERSION"), "the workflows use Rust {pinned}");

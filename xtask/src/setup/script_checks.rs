@@ -1,4 +1,4 @@
-//! The tools that check scripts and workflows: TypeScript, ESLint, Prettier and actionlint. With them come the scripts
+//! The tools that check scripts: TypeScript, ESLint and Prettier. With them come the scripts
 //! that the browser tests load. All are from the npm registry, in the versions of `xtask/scripts/package-lock.json`.
 
 use std::path::PathBuf;
@@ -23,10 +23,10 @@ pub fn scorm_script() -> PathBuf {
     folder().join("node_modules/scorm-again/dist/scorm12.min.js")
 }
 
-/// ESLint's rules and the script for workflows are beside the tools, because Node looks for packages in the folder of the
+/// ESLint's rules are beside the tools, because Node looks for packages in the folder of the
 /// script that uses them.
 pub(super) fn need() -> Need {
-    let files = &["package.json", "package-lock.json", "eslint.config.js", "workflows.js"];
+    let files = &["package.json", "package-lock.json", "eslint.config.js"];
     let sources = project::root().join("xtask/scripts");
     Locked { title: "Checks for scripts", sources, files, folder: folder() }.need()
 }

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 
 use crate::options::Options;
 use crate::project;
+use crate::setup::workflow_checks;
 use crate::test::Part;
 use clap::error::ErrorKind;
 use clap::{Parser, ValueEnum};
@@ -91,8 +92,37 @@ fn nothing_is_published_before_all_parts_of_the_tests_have_passed() {
         }
     }
     let run: Vec<String> = commands_of(&workflow("test.yml"));
-    for part in Part::value_variants().iter().map(|part| part.name()) {
+    // The next test is about the job for the workflows, which runs an image instead of xtask.
+    for part in Part::value_variants().iter().filter(|part| **part != Part::Workflows).map(|part| part.name())
+    {
         assert!(run.iter().any(|command| command.split(' ').any(|word| word == part)), "no job runs {part}");
+    }
+}
+
+#[test]
+fn github_lints_the_workflows_with_the_version_that_xtask_asks_for() {
+    let image = format!("docker://rhysd/actionlint:{}", workflow_checks::ACTIONLINT.version);
+    assert_eq!(workflow("test.yml")["jobs"]["workflows"]["steps"][1]["uses"].as_str(), Some(&*image));
+}
+
+#[test]
+fn each_job_that_can_start_node_sets_up_version_26_first() {
+    let toolchains = include_str!("../../../.github/actions/toolchains/action.yml");
+    let toolchains = YamlLoader::load_from_str(toolchains).unwrap().remove(0);
+    let sets_up_node = |step: &Yaml| step["with"]["node-version"].as_i64() == Some(26);
+    assert!(toolchains["runs"]["steps"].as_vec().unwrap().iter().any(sets_up_node));
+    for file in files(".github/workflows", ".yml") {
+        let workflow = workflow(file.file_name().unwrap().to_str().unwrap());
+        for (name, job) in workflow["jobs"].as_hash().unwrap() {
+            let mut has_node = false;
+            for step in job["steps"].as_vec().into_iter().flatten() {
+                has_node |=
+                    sets_up_node(step) || step["uses"].as_str() == Some("./.github/actions/toolchains");
+                let mut words = step["run"].as_str().unwrap_or_default().split_whitespace();
+                let needs_node = words.any(|word| ["xtask", "node", "npm", "npx"].contains(&word));
+                assert!(has_node || !needs_node, "{name:?} uses the runner's Node.js");
+            }
+        }
     }
 }
 
