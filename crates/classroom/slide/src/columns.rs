@@ -289,6 +289,9 @@ fn columns_of(titles: &[String], has_indexes: bool, body: &[&mut Line]) -> Optio
             Column::Terms
         } else if cells(place).all(is_role) {
             Column::Roles
+        } else if can_be_names && log == Some(0) && cells(0).all(|cell| cell.contains(": ")) {
+            // The rows have their names already, so these are remarks.
+            return None;
         } else if can_be_names {
             Column::Names
         } else if place == 0 && has_indexes {

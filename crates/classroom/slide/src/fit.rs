@@ -57,7 +57,9 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
 fn part_by_itself(row: &Row) -> Part {
     let has_wrong_entries = row.is_bare() && row.flaw.is_some();
     if row.says_index {
-        if row.stage.log.is_empty() { Part::Text } else { Part::Indexes }
+        // `index 3, term 2` is about one entry.
+        let mentions_entry = row.stage.log.len() == 1 && row.stage.term > 0;
+        if row.stage.log.is_empty() || mentions_entry { Part::Text } else { Part::Indexes }
     } else if !row.commands.is_empty() {
         Part::Text
     } else if row.has_log() || row.shape().is_counted() || has_wrong_entries || is_misspelled_empty(row) {

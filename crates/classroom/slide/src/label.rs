@@ -21,12 +21,20 @@ pub(crate) struct Number {
 /// The number with which a text begins, with or without a label, and the rest of the text.
 pub(crate) fn number(text: &str) -> Option<(Number, &str)> {
     let unquoted = text.strip_prefix(['"', '\'']).unwrap_or(text);
+    // `log index 3` means `index 3`.
+    let unquoted = ["log ", "Log ", "log_"]
+        .iter()
+        .find_map(|log| unquoted.strip_prefix(log).filter(|rest| rest.starts_with(['i', 'I'])))
+        .unwrap_or(unquoted);
     let (word, after_word) =
         unquoted.split_at(unquoted.find(|c: char| !c.is_alphabetic()).unwrap_or(unquoted.len()));
     let label = match word.to_lowercase().as_str() {
         "" => None,
         word if word == "t" || means_term(word) => Some(Label::Term),
-        word if word == "i" || means_index(word) => Some(Label::Index),
+        "i" | "entry" | "slot" | "pos" | "position" | "entrada" | "posición" | "条目" => {
+            Some(Label::Index)
+        }
+        word if means_index(word) => Some(Label::Index),
         _ => return None,
     };
     let from_digits = match label {

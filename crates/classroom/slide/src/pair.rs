@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::grid::cells_of_csv;
 use super::label::{self, Label, Number};
 use super::remark;
-use super::words::{length_in_brackets, means_log, means_node, means_role, words};
+use super::words::{length_in_brackets, means, means_follower, means_log, means_node, means_role, words};
 
 /// A longer text in brackets is not an entry.
 const PAIR_MAX: usize = 80;
@@ -61,7 +61,7 @@ pub(crate) fn in_line(text: &str, letters: Letters) -> Vec<Pair> {
         // In `S1 term 3, 2 votes: (1,1) (2,1)`, the first numbers are about the node.
         if let [only] = &pairs[..]
             && only.has_label()
-            && (!pair.has_label() || (pair.has_brackets && !only.has_brackets))
+            && (!pair.has_label() || !only.has_brackets)
             && !only.has_labels_of(&pair)
         {
             pairs.clear();
@@ -114,8 +114,9 @@ fn in_brackets(text: &str, at: usize, letters: Letters) -> Option<Pair> {
         let letters = if numbers.len() < 2 { letters } else { Letters::AreKeys };
         let (found, command) = leading_numbers(cell.trim(), letters);
         let has_label = found.iter().any(|number| number.label.is_some());
-        let has_both_labels = numbers.iter().filter(|number| number.label.is_some()).count() == 2;
-        if !has_label && (!commands.is_empty() || has_both_labels) {
+        // The 5 of `(1, t1, 5)` is a value.
+        let is_complete = numbers.len() == 2 && numbers.iter().any(|number| number.label.is_some());
+        if !has_label && (!commands.is_empty() || is_complete) {
             commands.push(cell.trim());
         } else if has_label || command.is_empty() || found.is_empty() {
             // `(1 1)` is a log.
@@ -123,7 +124,9 @@ fn in_brackets(text: &str, at: usize, letters: Letters) -> Option<Pair> {
                 return None;
             }
             numbers.extend(found);
-            commands.extend([command].into_iter().filter(|command| !command.is_empty()));
+            if !command.is_empty() {
+                commands.push(command);
+            }
         } else {
             return None;
         }
@@ -173,7 +176,9 @@ fn side_by_side(text: &str, at: usize, letters: Letters) -> Option<Pair> {
     } else {
         let (second, rest) = number(from_second, letters)?;
         let goes_on = rest.strip_prefix(['-', '@']).is_some_and(|next| next.starts_with(char::is_numeric));
-        if rest.starts_with(|c: char| c.is_alphabetic() || ".:/".contains(c)) || goes_on {
+        // In `index 1 2 3`, the label is that of the whole row.
+        let is_row = second.label.is_none() && joint.trim_matches([' ', ',']).is_empty();
+        if rest.starts_with(|c: char| c.is_alphabetic() || ".:/".contains(c)) || goes_on || is_row {
             return None;
         }
         Pair {
@@ -186,7 +191,8 @@ fn side_by_side(text: &str, at: usize, letters: Letters) -> Option<Pair> {
     let is_pair = if pair.has_label() {
         let word_before =
             text[..at].trim_end().rsplit(|c: char| !c.is_alphabetic()).next().unwrap_or_default();
-        let is_name = first.label.is_none() && means_node(&word_before.to_lowercase());
+        let is_name =
+            first.label.is_none() && (means(word_before, means_node) || means(word_before, means_follower));
         first.label != pair.numbers[1].label && !is_name
     } else {
         joint.strip_prefix(SIGNS) == Some("")

@@ -5,12 +5,12 @@
 use recraft_i18n::t;
 use recraft_protocol::types::Term;
 
-use super::grid::Line;
+use super::grid::{Line, is_name};
 use super::label::Label;
 use super::pair::{self, Letters, Pair};
 use super::reading::Reading;
-use super::row::indexes_or_terms;
-use super::words::{is_number, words};
+use super::row::{Row, indexes_or_terms};
+use super::words::{Word, is_number, words};
 use super::{Unreadable, remark, row_reader};
 
 /// Replaces each pair by its term. If both orders fit, `is_swapped` takes the less likely one.
@@ -20,7 +20,8 @@ pub(crate) fn to_terms(
     readings: &mut Vec<Reading>,
 ) -> Result<(), Unreadable> {
     let letters = meaning_of_letters(lines);
-    let pairs: Vec<Vec<Pair>> = lines.iter().map(|line| pair::in_line(&line.text, letters)).collect();
+    let mut pairs: Vec<Vec<Pair>> = lines.iter().map(|line| pair::in_line(&line.text, letters)).collect();
+    remove_mentions(lines, &mut pairs);
     let Some(first) = first_log(lines, &pairs) else { return Ok(()) };
     let model = &pairs[first][0];
     let start: Vec<Term> = model.numbers.iter().map(|number| number.value).collect();
@@ -73,12 +74,27 @@ pub(crate) fn to_terms(
     Ok(())
 }
 
-/// `2(t=1)` is a write if the text also has one such as `1(x=3)`, outside any pair with an index.
+/// `2(t=1)` is a write if its first number repeats, or if the text has another write such as `1(x=3)` outside its pairs.
+/// `2(i=1)` is always a write, because its term is the same either way.
 fn meaning_of_letters(lines: &[Line]) -> Letters {
     let has_write = |text: &str| words(text).iter().any(|word| word.operation().is_some());
     for line in lines {
-        let mut from = 0;
         let pairs = pair::in_line(&line.text, Letters::AreLabels);
+        // A sentence beside the table can mention any write.
+        if !words(&line.text).iter().any(Word::can_be_entry) {
+            continue;
+        }
+        let is_write = |pair: &Pair| match pair.numbers[..] {
+            [first, second] => first.label.is_none() && second.can_be_write,
+            _ => false,
+        };
+        let repeats_term =
+            |two: &[Pair]| two.iter().all(is_write) && two[0].numbers[0].value == two[1].numbers[0].value;
+        let writes_i = |pair: &Pair| is_write(pair) && pair.numbers[1].label == Some(Label::Index);
+        if pairs.windows(2).any(repeats_term) || pairs.iter().any(writes_i) {
+            return Letters::AreKeys;
+        }
+        let mut from = 0;
         for pair in pairs.iter().filter(|pair| pair.numbers.len() > 1 || pair.has_label()) {
             if has_write(&line.text[from..pair.bytes.start]) {
                 return Letters::AreKeys;
@@ -98,26 +114,33 @@ fn first_log(lines: &[Line], pairs: &[Vec<Pair>]) -> Option<usize> {
     let is_clear_alone = |place: &usize| {
         let [only] = &pairs[*place][..] else { return false };
         let text = &lines[*place].text;
-        let is_one_word = !text[only.bytes.clone()].contains(' ');
+        let is_one_word = !text[only.bytes.clone()].contains([' ', '=']);
         let follows_name = text[..only.bytes.start].trim_end().ends_with(':');
         only.has_label() && only.numbers.len() > 1 && (only.has_brackets || (is_one_word && follows_name))
     };
-    let first =
-        pairs.iter().position(|pairs| pairs.len() > 1).or_else(|| (0..lines.len()).find(is_clear_alone))?;
-    // A question below plain logs can mention some of their entries.
-    let model = &pairs[first][0];
-    let is_from_start = |place: usize| model.can_have_index_at(place) && model.numbers[place].value <= 1;
-    if model.has_label() && model.numbers.len() > 1 && !is_from_start(0) && !is_from_start(1) {
-        let is_plain_log = |line: &Line| {
-            row_reader::read(line).is_some_and(|row| !row.stage.log.is_empty() && row.fault().is_none())
-        };
-        let plain_logs =
-            lines.iter().zip(pairs).filter(|(line, pairs)| pairs.is_empty() && is_plain_log(line));
-        if plain_logs.count() > pairs.iter().filter(|pairs| !pairs.is_empty()).count() {
-            return None;
+    pairs.iter().position(|pairs| pairs.len() > 1).or_else(|| (0..lines.len()).find(is_clear_alone))
+}
+
+/// A question can mention `(index 3, term 2)`. If most logs have no labels, only a line with a name can have labelled pairs.
+fn remove_mentions(lines: &[Line], pairs: &mut [Vec<Pair>]) {
+    let has_labels = |pairs: &[Pair]| {
+        pairs.first().is_some_and(|first| first.has_label() && (first.has_brackets || pairs.len() > 1))
+    };
+    let is_other_log = |(line, pairs): &(&Line, &Vec<Pair>)| {
+        let is_log = |row: Row| !row.stage.log.is_empty() && row.fault().is_none();
+        let has_plain_pairs = pairs.first().is_some_and(|first| !first.has_label());
+        !has_labels(pairs) && (has_plain_pairs || row_reader::read(line).is_some_and(is_log))
+    };
+    let labelled = pairs.iter().filter(|pairs| has_labels(pairs)).count();
+    if labelled == 0 || labelled >= lines.iter().zip(&*pairs).filter(is_other_log).count() {
+        return;
+    }
+    for (line, pairs) in lines.iter().zip(pairs) {
+        if has_labels(pairs) && !is_name(line.text[..pairs[0].bytes.start].trim_end_matches([' ', '[', '=']))
+        {
+            pairs.clear();
         }
     }
-    Some(first)
 }
 
 fn counts_up(pairs: &[Pair], place: usize, start: Term) -> bool {
@@ -126,10 +149,21 @@ fn counts_up(pairs: &[Pair], place: usize, start: Term) -> bool {
 
 /// Whether pairs with one number can lack their terms, or have them in words that the lab does not know: `(1,e1) (2,e1)`.
 fn can_be_only_indexes(pairs: &[Vec<Pair>], start: Term) -> bool {
-    let has_label = |label| pairs.iter().flatten().any(|pair| pair.numbers[0].label == Some(label));
     let logs = || pairs.iter().filter(|pairs| pairs.iter().all(|pair| pair.numbers.len() == 1));
-    let is_in_doubt = logs().all(|pairs| counts_up(pairs, 0, start) && pairs.iter().all(loses_words));
+    let entries = || logs().flatten();
+    let has_label = |label| entries().any(|pair| pair.numbers[0].label == Some(label));
+    let key = entries().next().and_then(unusual_key);
+    let can_hide_term = |pair: &Pair| loses_words(pair) || (key.is_some() && unusual_key(pair) == key);
+    let is_in_doubt = logs().all(|pairs| counts_up(pairs, 0, start)) && entries().all(can_hide_term);
     has_label(Label::Index) || (is_in_doubt && !has_label(Label::Term))
+}
+
+/// The `epoch` of `(1, epoch=2)`, which is more likely a label than a key.
+fn unusual_key(pair: &Pair) -> Option<&str> {
+    let (key, value) = pair.command.split_once('=')?;
+    let key = key.trim_end_matches([' ', ':']);
+    let is_usual = matches!(key.to_lowercase().as_str(), "x" | "y" | "z" | "a" | "b" | "c" | "k" | "v");
+    if is_number(value.trim()) && !is_usual { Some(key) } else { None }
 }
 
 fn loses_words(pair: &Pair) -> bool {

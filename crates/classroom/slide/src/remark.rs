@@ -8,7 +8,7 @@ use recraft_i18n::t;
 use super::label;
 use super::row::Row;
 use super::row_reader::read_text;
-use super::words::{Word, means_down, means_leader, means_role, means_term, words};
+use super::words::{Word, means_down, means_leader, means_log, means_role, means_term, words};
 
 /// A longer sign comes before a shorter one with which it begins.
 const SIGNS: [&str; 9] = ["←", "⟵", "⇐", "<--", "<-", "<=", "//", "-- ", "- "];
@@ -20,6 +20,10 @@ pub(crate) fn can_begin(text: &str) -> bool {
     let trimmed = text.trim_start();
     let is_set_apart = text.starts_with("  ") && trimmed.starts_with(char::is_alphabetic);
     is_set_apart || after_sign(trimmed).is_some()
+}
+
+pub(crate) fn has_sign(text: &str) -> bool {
+    SIGNS.iter().any(|sign| text.contains(sign))
 }
 
 fn after_sign(text: &str) -> Option<&str> {
@@ -39,7 +43,7 @@ pub(crate) fn read(text: &str, last_cell: &str) -> Option<Row> {
     starts.take(STARTS_MAX).find_map(|at| {
         let (entries, remark) = text.split_at(at);
         let row = read_text(entries)?;
-        let is_set_apart = entries.ends_with("  ") || remark == last_cell;
+        let is_set_apart = entries.ends_with("  ") || remark.trim_end_matches([' ', '-']) == last_cell;
         if !row.has_log() || row.flaw.is_some() || !is_remark(entries, remark, &row.name, is_set_apart) {
             return None;
         }
@@ -54,12 +58,12 @@ fn is_remark(entries: &str, remark: &str, name: &str, is_set_apart: bool) -> boo
     let has_numbers = words.iter().any(Word::can_be_entry);
     let can_hide_entries =
         remark.contains("..") || remark.contains(['…', '⋯']) || (has_numbers && remark.contains(": "));
-    if first.is_command() || can_hide_entries {
+    if first.is_command() || can_hide_entries || first.text.trim_end_matches('.') == "etc" {
         return false;
     }
     if signed.is_some() {
         // A dash can also be a missing entry, and arrows can link the entries.
-        let can_be_entry = remark.starts_with('-') || SIGNS.iter().any(|sign| entries.contains(sign));
+        let can_be_entry = remark.starts_with('-') || has_sign(entries);
         return !first.can_be_entry()
             || (!can_be_entry && words.get(1).is_some_and(|next| !next.can_be_entry()));
     }
@@ -82,23 +86,25 @@ fn after_name<'a>(text: &'a str, name: &str) -> Option<&'a str> {
 /// Keeps each clause that only gives the role or the term of this node, and leaves out the others. A role changes the verdict, so
 /// the row gets a flaw if its role is in doubt.
 fn with_remark(entries: &str, remark: &str, name: &str) -> Option<Row> {
-    let remark = remark.trim().trim_end_matches(['.', '!']);
+    let remark = remark.trim().trim_end_matches(['.', '!', ' ', '-']);
     let remark = remark.strip_prefix('(').and_then(|rest| rest.strip_suffix(')')).unwrap_or(remark);
     let mut text = entries.to_owned();
     let mut left_out = Vec::new();
     let mut is_in_doubt = false;
     for clause in remark.split([',', ';']).flat_map(|part| part.split("  ")).map(str::trim) {
         let mut words = words(after_name(clause, name).unwrap_or(clause));
-        words.retain(|word| !word.means(is_filler));
+        let can_have_crashed = !words.iter().any(|word| word.means(means_leader));
+        words.retain(|word| !(word.means(is_filler) || (can_have_crashed && word.text == "has")));
         let says = |meaning| words.iter().any(|word| word.means(meaning));
         let plain = words.iter().map(|word| word.text).collect::<Vec<_>>().join(" ");
         let is_readable = read_text(&format!("n1: 1 {plain}"))
             .is_some_and(|row| row.flaw.is_none() && row.stage.log.len() == 1);
-        if is_readable && (says(means_role) || says(means_term)) {
+        if is_readable && !says(means_log) && (says(means_role) || says(means_term)) {
             text.push(' ');
             text.push_str(&plain);
         } else if !clause.is_empty() {
-            is_in_doubt |= (says(means_leader) || says(means_down)) && !says(means_not_now);
+            let mut until_denial = words.iter().take_while(|word| !word.means(means_not_now));
+            is_in_doubt |= until_denial.any(|word| word.means(hints_at_role));
             left_out.push(clause);
         }
     }
@@ -115,9 +121,15 @@ fn with_remark(entries: &str, remark: &str, name: &str) -> Option<Row> {
 
 /// The words that add nothing to the role in “is the current leader”.
 fn is_filler(word: &str) -> bool {
-    matches!(word, "is" | "has" | "the" | "a" | "now" | "new" | "current")
+    matches!(word, "is" | "the" | "now" | "new" | "current")
         || matches!(word, "es" | "está" | "el" | "ahora" | "nuevo" | "actual")
         || matches!(word, "是" | "为" | "新" | "当前" | "是新" | "是当前")
+}
+
+fn hints_at_role(word: &str) -> bool {
+    means_leader(word)
+        || means_down(word)
+        || matches!(word, "leads" | "elected" | "crashes" | "stopped" | "lidera" | "elegido")
 }
 
 /// The words that show that a node does not have a role now, as in “old leader” and “can become leader”.

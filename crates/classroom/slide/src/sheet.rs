@@ -9,7 +9,7 @@ use super::name::Shape;
 use super::reading::Reading;
 use super::row::{Part, Row, indexes_or_terms};
 use super::words::{is_number, words};
-use super::{NODES_MAX, Unreadable, columns, correction, fit, holes, pairs, row_reader, stacked};
+use super::{NODES_MAX, Unreadable, columns, correction, fit, holes, pairs, remark, row_reader, stacked};
 
 /// The most rows and columns. A table can have one of them for each of 1,000 entries, and text around it.
 const GRID_MAX: usize = 2_500;
@@ -242,7 +242,8 @@ impl Sheet {
                 .rows
                 .get(place + 1)
                 .is_some_and(|below| below.part == Part::LeftOut && below.stage.log.len() == entries);
-            let loses_remark = words(&row.remark_after_entries).len() == entries;
+            let loses_remark =
+                !remark::has_sign(&row.written) && words(&row.remark_after_entries).len() == entries;
             if !counts || row.labelled_terms > 0 || !(loses_row || loses_remark) {
                 return Ok(());
             }
