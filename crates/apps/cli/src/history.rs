@@ -74,7 +74,7 @@ fn way_to(change: &Change) -> Option<String> {
 
 /// Logs with / between them are typed, and not copied from a slide. So a first log that counts up is a log.
 fn typed(logs: &str) -> String {
-    let text = logs.replace('/', "\n");
+    let text = if has_slashes_in_pairs(logs) { logs.replace(" / ", "\n") } else { logs.replace('/', "\n") };
     let readings = Slide::read(&text).map_or_default(|slide| slide.readings);
     for reading in readings {
         if let Reading::Indexes { at, is_guess: true } = reading
@@ -84,6 +84,17 @@ fn typed(logs: &str) -> String {
         }
     }
     text
+}
+
+/// Whether a log is written like `S1: 1/t1 2/t3`. Without a name or a second log, `1/1 2/1` is three logs.
+fn has_slashes_in_pairs(logs: &str) -> bool {
+    let is_log_of_pairs = |log: &str| {
+        let (pairs, others): (Vec<&str>, Vec<&str>) =
+            log.split_whitespace().partition(|word| word.contains('/') && !word.contains(':'));
+        pairs.len() > 1 && others.iter().all(|word| word.parse::<u32>().is_err())
+    };
+    let is_clear = logs.contains(" / ") || logs.contains([':', '\n']);
+    is_clear && logs.lines().flat_map(|line| line.split(" / ")).any(is_log_of_pairs)
 }
 
 fn text(logs: &str) -> Result<String, String> {
@@ -97,4 +108,19 @@ fn text(logs: &str) -> Result<String, String> {
         return Err(format!("{logs} is too large for the logs of a slide"));
     }
     decode(bytes).map_err(|_| format!("{logs} is not a text file"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::typed;
+
+    #[test]
+    fn a_slash_inside_a_pair_does_not_end_a_log() {
+        assert_eq!(typed("S1: 1/t1 2/t3 / S2: 1/t1"), "S1: 1/t1 2/t3\nS2: 1/t1");
+        assert_eq!(typed("1/1 2/3 / 1/1"), "1/1 2/3\n1/1");
+        assert_eq!(typed("S1: 1/1 2/3"), "S1: 1/1 2/3");
+        for logs in ["1/1 2/1", "1 1/1 2/1 / 1", "S1: 1/S2: 1/S3: 1"] {
+            assert_eq!(typed(logs), logs.replace('/', "\n"));
+        }
+    }
 }
