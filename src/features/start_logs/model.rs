@@ -21,7 +21,7 @@ pub struct Draft {
     pub text: String,
     /// The text with which it began.
     initial_text: String,
-    /// Whether it began with an example instead of the logs of the run.
+    /// Whether its text is the example that replaces the logs of the run.
     pub is_example: bool,
     /// The last text that could be read.
     pub slide: Slide,
@@ -123,6 +123,7 @@ impl Draft {
 
     pub fn set_text(&mut self, text: String) {
         let read = Slide::read(&text);
+        self.is_example &= text == EXAMPLE;
         self.text = text;
         match read {
             Ok(slide) => {
@@ -271,6 +272,26 @@ mod tests {
         draft.set_text("1 1 2 3 leader\n1 1 1 1 1".into());
         draft.set_text("1 1 2 3 leader\n1 x".into());
         assert_eq!(draft.more_nodes, None);
+    }
+
+    #[test]
+    fn only_the_example_is_called_an_example() {
+        let large = recraft_scenario::parse("recraft scenario 1\nnodes 26").unwrap();
+        let mut session = after(0);
+        session.load(recraft_scenario::play(&large).run, 0);
+        let mut draft = Draft::of(&session);
+        assert!(draft.is_example);
+        assert!(Draft::restored(draft.text.clone(), draft.form(), &session).is_example);
+        draft.set_text("1 1\n1".into());
+        assert!(!draft.is_example);
+        assert!(!Draft::restored(draft.text.clone(), draft.form(), &session).is_example);
+    }
+
+    #[test]
+    fn a_table_in_doubt_has_no_scenario_and_no_history() {
+        let mut draft = Draft::of(&after(0));
+        draft.set_text("S1: (1,e1) (2,e1)\nS2: (1,e1)".into());
+        assert!(draft.is_unreadable() && draft.scenario().is_none() && draft.history.is_err());
     }
 
     #[test]
