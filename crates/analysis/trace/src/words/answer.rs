@@ -75,7 +75,12 @@ fn now(trace: &Trace, when: &dyn Fn(usize) -> String) -> String {
         let led =
             elections.iter().filter(|election| election.leader.is_some()).map(|election| election.cluster);
         let led = set_of(led.filter(|cluster| !without.contains(cluster))).len();
-        return t!("{led} of {clusters} clusters have a known leader at the end of the log.", led, clusters);
+        return tn!(
+            led,
+            "{count} of {clusters} clusters has a known leader at the end of the log.",
+            "{count} of {clusters} clusters have a known leader at the end of the log.",
+            clusters
+        );
     }
     let node = trace.full_name(last);
     let first = &trace.events()[event];

@@ -384,12 +384,13 @@ pub fn summary(trace: &Trace) -> String {
     if received + missing == 0 || trace.is_excerpt() {
         return t!("{format}: {nodes}, {events}", format = format(trace.format), nodes, events);
     }
-    t!(
-        "{format}: {nodes}, {events}, {received} messages received, {missing} sent but never received",
+    tn!(
+        received,
+        "{format}: {nodes}, {events}, {count} message received, {missing} sent but never received",
+        "{format}: {nodes}, {events}, {count} messages received, {missing} sent but never received",
         format = format(trace.format),
         nodes,
         events,
-        received,
         missing
     )
 }

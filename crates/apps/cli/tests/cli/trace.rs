@@ -86,6 +86,25 @@ fn an_outage_whose_beginning_is_not_in_the_log_has_bounds() {
 }
 
 #[test]
+fn a_count_of_one_is_in_the_singular() {
+    let one_message = r#"{"raft-trace":1,"nodes":["n1","n2"]}
+{"node":"n1","event":"send","term":1,"id":"m1","to":"n2","type":"vote"}
+{"node":"n2","event":"receive","term":1,"id":"m1","from":"n1","type":"vote"}"#;
+    let one_cluster_with_leader = r#"{"node":"n1","event":"state","cluster":"c1","role":"leader","term":1}
+{"node":"n2","event":"state","cluster":"c2","role":"candidate","term":1}"#;
+    let mut missing = Vec::new();
+    for (log, singular) in
+        [(one_message, "1 message received"), (one_cluster_with_leader, "1 of 2 clusters has")]
+    {
+        let said = out(&recraft(&["trace", &file("count-of-one", log)]));
+        if !said.contains(singular) {
+            missing.push(format!("{singular}: {said}"));
+        }
+    }
+    assert!(missing.is_empty(), "{}", missing.join("\n"));
+}
+
+#[test]
 fn a_log_can_be_compressed() {
     let packed = file("server-log.gz", "");
     let mut encoder = GzEncoder::new(File::create(&packed).expect("a file"), Compression::fast());
