@@ -16,8 +16,9 @@ use super::canvas;
 use super::listen::Listener;
 use super::save::save_blob;
 
-/// The video formats, best first.
-const VIDEOS: [(&str, &str); 4] = [
+/// The video formats, best first. Slide programs and chat tools play MP4 with H.264, but often not WebM.
+const VIDEOS: [(&str, &str); 5] = [
+    ("video/mp4;codecs=avc1", "mp4"),
     ("video/webm;codecs=vp9", "webm"),
     ("video/webm;codecs=vp8", "webm"),
     ("video/webm", "webm"),

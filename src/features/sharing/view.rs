@@ -311,7 +311,7 @@ fn record(sharing: &Form, on: &Callback<Msg>) -> Html {
                     button("button")
                         .id("record-video")
                         .attr("disabled", sharing.span.is_too_long())
-                        .title(t!("WebM, or the format that this browser records"))
+                        .title(t!("MP4, or the format that this browser records"))
                         .on_click(press(on, Msg::Sharing(SharingMsg::Record(true))))
                         .child(t!("Record video")),
                 )

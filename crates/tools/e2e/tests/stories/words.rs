@@ -39,7 +39,7 @@ const SAME_EVERYWHERE: &[&str] = &[
     "PNG",
     "JSON",
     "HTML",
-    "WebM",
+    "MP4",
     "joint",
     "new",
     "old",
