@@ -69,9 +69,12 @@ export const drawBlock = (attributes, { file, imported, warn, ...site }) => {
   return drawn;
 };
 
+/** @param {string} file @param {string | Buffer} content */
+export const hasContent = (file, content) => existsSync(file) && readFileSync(file).equals(Buffer.from(content));
+
 /** Writes a file, unless it already has this content. A server that watches the file would build the site again. @param {string} file @param {string | Buffer} content */
 export const writeIfChanged = (file, content) => {
-  if (existsSync(file) && readFileSync(file).equals(Buffer.from(content))) return;
+  if (hasContent(file, content)) return;
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, content);
 };

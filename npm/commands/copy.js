@@ -1,11 +1,12 @@
 // `recraft-lab copy FOLDER` puts the lab into a site.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
-import { filesIn, PAGE, writeIfChanged } from "../draw.js";
+import { filesIn, hasContent, PAGE, writeIfChanged } from "../draw.js";
 import { readSimulator, simulatorIn, simulatorSetting } from "../simulator.js";
 import { fail } from "./messages.js";
 
 const SCRIPT = "recraft-lab.js";
+const MKDOCS_HOOK = "recraft_mkdocs.py";
 const NEXT_STEP = `Load ${SCRIPT} from there, and draw a figure with the command \`film\`.`;
 export const ONLY_FOR_MKDOCS = /^(recraft_mkdocs\.py$|drawing[/\\])/;
 const HUGO_SETTINGS = /^(config|(hugo|config)\.(toml|ya?ml|json))$/;
@@ -47,13 +48,23 @@ const isPublishedByHugo = (folder) => {
   return false;
 };
 
-/** @param {string} folder @param {{ path: string, content: string | Buffer }[]} files */
-const writeCopy = (folder, files) => {
+/** Whether an earlier copy of the lab can have written this file. The folder may also have only the script. @param {string} folder @param {string} path */
+const isOfEarlierCopy = (folder, path) => {
+  if (!existsSync(join(folder, SCRIPT))) return false;
+  return existsSync(join(folder, "boot.js")) || [SCRIPT, MKDOCS_HOOK].includes(path);
+};
+
+/** Writes nothing if that would replace a file of the site itself, such as its index.html. @param {string} folder @param {{ path: string, content: string | Buffer }[]} all */
+const writeCopy = (folder, all) => {
   const isForHugo = isPublishedByHugo(folder);
+  const files = all.filter(({ path }) => !isForHugo || !ONLY_FOR_MKDOCS.test(path));
   for (const { path, content } of files) {
-    if (isForHugo && ONLY_FOR_MKDOCS.test(path)) continue;
-    writeIfChanged(join(folder, path), content);
+    const file = join(folder, path);
+    if (existsSync(file) && !isOfEarlierCopy(folder, path) && !hasContent(file, content)) {
+      fail(`${file} is not from the lab, so it is not replaced. Choose another folder, such as ${join(folder, "lab")}`);
+    }
   }
+  for (const { path, content } of files) writeIfChanged(join(folder, path), content);
 };
 
 /** The simulator of a copy for films. Other folders give `undefined`. @param {string} folder */
@@ -78,7 +89,7 @@ export const filesOfLab = ({ figures, posters = false }) => {
 /** The files of a copy for films. @param {import("../simulator.js").Simulator} simulator */
 export const filesForFilms = (simulator) => [
   { path: SCRIPT, content: simulatorSetting(simulator) + readFileSync(join(PAGE, SCRIPT), "utf8") },
-  ...["recraft_mkdocs.py", "LICENSE-MIT", "LICENSE-APACHE"].map(unchanged),
+  ...[MKDOCS_HOOK, "LICENSE-MIT", "LICENSE-APACHE"].map(unchanged),
 ];
 
 /** @param {string} folder @param {string | undefined} url */
@@ -102,6 +113,7 @@ export const copy = (folder, { figures, films, simulator, force }) => {
   if (!folder) fail("name the folder of your site, such as: recraft-lab copy static/lab");
   if (figures && films) fail("--figures includes the simulator, and --films leaves it out. Choose one of them");
   if (simulator !== undefined && !films) fail("--simulator is for a copy without its own simulator. Add --films");
+  if (existsSync(folder) && realpathSync(folder) === realpathSync(PAGE)) fail(`${folder} is the package's own lab. Name a folder of your site`);
   if (hasOtherFiles(folder) && !force) fail(`${folder} contains other files. Choose an empty folder, or add --force`);
   if (films) return copyForFilms(folder, simulator);
   writeCopy(folder, filesOfLab({ figures }));
