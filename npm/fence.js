@@ -22,6 +22,15 @@ const CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "cloc
 const NAMES = [...ATTRIBUTES, ...FOR_PICTURES, "text"];
 const FLAGS = ["autoplay", "play", "sandbox"];
 const OPTION = /([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?/g;
+/** The start of a task, up to the line `solution`, and the rest. A node can have the name `task`, so a quotation mark must follow it. */
+const SOLUTION = /(^[^\w\n#]*task[^\S\n]*[^\w\s-].*?\n)[^\w\n#]*solution.*/ims;
+
+/**
+ * A scenario without the solution of its task, which must not be in a published page.
+ * recraft_mkdocs.py, the hook for Hugo and crates/lab/scenario/src/task/solution.rs do the same.
+ * @param {string} code
+ */
+export const withoutSolution = (code) => code.replace(SOLUTION, "$1");
 
 /** Whether a word after a comma still belongs to the value of an option. @param {string} name @param {string} word */
 const continuesValue = (name, word) => {
@@ -57,7 +66,7 @@ export const attributesOf = (options, code) => {
     size: "small",
     ...Object.fromEntries(options.filter(([name]) => ATTRIBUTES.includes(name))),
     ...(unknown && { "data-unknown": unknown }),
-    ...((code.trim() || !names.includes("scenario")) && { code }),
+    ...((code.trim() || !names.includes("scenario")) && { code: withoutSolution(code) }),
   };
 };
 

@@ -46,6 +46,8 @@ FOR_PICTURES = ["animate", "from", "to"]
 CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools", "none"]
 NAMES = [*ATTRIBUTES, *FOR_PICTURES, "text"]
 OPTION = re.compile(r"""([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?""")
+# The start of a task, up to the line `solution`, and the rest, which must not be published. fence.js has the same pattern.
+SOLUTION = re.compile(r"(^[^\w\n#]*task[^\S\n]*[^\w\s-].*?\n)[^\w\n#]*solution.*", re.IGNORECASE | re.MULTILINE | re.DOTALL)
 
 log = logging.getLogger("mkdocs.plugins.recraft")
 
@@ -109,7 +111,7 @@ def attributes_of(written, code):
     if unknown := [name for name in options if name not in NAMES]:
         attributes["data-unknown"] = " ".join(unknown)
     if code.strip() or "scenario" not in options:
-        attributes["code"] = dedent(code)
+        attributes["code"] = SOLUTION.sub(r"\1", dedent(code))
     return attributes
 
 

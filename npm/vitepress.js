@@ -5,7 +5,7 @@ import { filesOfLab, ONLY_FOR_MKDOCS } from "./commands/copy.js";
 import { contentType } from "./commands/serve.js";
 import { drawBlock, ELEMENT, FILMS, filmsUsedIn, serveFilms, writeIfChanged } from "./draw.js";
 import { plainElement } from "./drawing/drawer.mjs";
-import { figure, withoutTabTitle } from "./fence.js";
+import { figure, withoutSolution, withoutTabTitle } from "./fence.js";
 import { readSimulator, simulatorSetting } from "./simulator.js";
 
 /** @import { Import } from "./draw.js" */
@@ -30,7 +30,7 @@ const moveScenarios = ({ tokens, md }) => {
     const rest = token.content.slice(found.index + found[0].length);
     token.content = token.content.slice(0, found.index);
     const owner = html.slice(0, place + 1).findLast(({ content }) => OPENS.test(content));
-    if (owner) owner.content = owner.content.replace(OPENS, (tag) => `${tag} code="${md.utils.escapeHtml(found[1])}"`);
+    if (owner) owner.content = owner.content.replace(OPENS, (tag) => `${tag} code="${md.utils.escapeHtml(withoutSolution(found[1]))}"`);
     token.content += owner ? rest : found[0] + rest;
   });
 };

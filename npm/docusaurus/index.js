@@ -35,8 +35,13 @@ export default ({ baseUrl, i18n, generatedFilesDir }, { simulator = undefined } 
     const options = { address: baseUrl + FILMS, lang, hasSimulator: simulator !== false, isServer, fingerprint: drawer().fingerprint() };
     return {
       resolve: { alias: codeBlockAliases(config.resolve.alias) },
-      // Docusaurus takes each rule with such a `test` for one of its own, so this one has `resource`.
-      module: { rules: [{ resource: /\.mdx?$/i, enforce: "post", loader: file("./loader.js"), options }] },
+      // Docusaurus takes each rule with such a `test` for one of its own, so these have `resource`.
+      module: {
+        rules: [
+          { resource: /\.mdx?$/i, enforce: "pre", loader: file("./without-solutions.js") },
+          { resource: /\.mdx?$/i, enforce: "post", loader: file("./loader.js"), options },
+        ],
+      },
     };
   },
 });

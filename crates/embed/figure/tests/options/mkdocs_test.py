@@ -50,6 +50,13 @@ class Options(unittest.TestCase):
         else:
             self.assertEqual(page, block)
 
+    def test_a_figure_has_no_solution(self):
+        for example in json.loads((HERE / "solutions.json").read_text(encoding="utf-8")):
+            with self.subTest(example["why"]):
+                page = without_node(f"```recraft\n{example['kept']}{example['secret']}```")
+                code = html.unescape(re.search(r' code="([^"]*)"', page)[1])
+                self.assertEqual(code, example["kept"].replace("\r", ""))
+
 
 class Pages(unittest.TestCase):
     def test_each_block_stays_in_its_place(self):

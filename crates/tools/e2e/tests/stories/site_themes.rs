@@ -4,7 +4,7 @@
 use recraft_e2e::{Outcome, Page, in_each_browser};
 
 use super::host::frame;
-use super::sites::{CAPTIONS, DOCUSAURUS, built_in, expect_film, sources, write};
+use super::sites::{CAPTIONS, DOCUSAURUS, TASK, built_in, expect_film, expect_no_solution, sources, write};
 
 const SETTINGS: &str = include_str!("../../sites/docusaurus/docusaurus.config.js");
 const OUR_THEME: &str = "\"recraft-lab/docusaurus\"";
@@ -25,7 +25,9 @@ fn with_rspack(settings: &str) -> String {
 fn expect_figures(page: &Page, name: &str, files: &[(&str, &str)]) -> Outcome {
     let folder = sources("docusaurus", name)?;
     write(&folder, files)?;
+    write(&folder, &[("docs/task.md", TASK)])?;
     page.go_to(&format!("{}kinds/", built_in(&folder, "docusaurus", DOCUSAURUS, "build")?.url()))?;
+    expect_no_solution(&folder.join("build"))?;
     page.find("recraft-lab[size=medium][film]")?;
     expect_film(page, "[size=medium]", &CAPTIONS)?;
     page.within(&frame(page, "[scenario=election]")?, |page| page.wait_for_text("There is no leader yet."))

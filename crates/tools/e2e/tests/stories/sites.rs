@@ -79,6 +79,22 @@ fn built((generator, name): (&str, &str), tool: (&str, &[&str]), output: &str) -
     built_in(&sources(generator, name)?, generator, tool, output)
 }
 
+/// A page with a task, for [`expect_no_solution`].
+pub(super) const TASK: &str = "# A task\n\n```recraft\nrecraft scenario 1\nnodes 3\nsay \"Look.\"\ntask \"Stop n1\"\n\
+                               goal n1 is down\nsolution\ncrash n1 # SECRET-STEP\n```\n";
+
+/// The built site has the task, but none of its pages and scripts has the solution.
+pub(super) fn expect_no_solution(site: &Path) -> Outcome {
+    let mut has_task = false;
+    for file in project::files(site)? {
+        let Ok(text) = fs::read_to_string(&file) else { continue };
+        has_task |= text.contains("goal n1 is down");
+        assert!(!text.contains("SECRET-STEP"), "{}", file.display());
+    }
+    assert!(has_task);
+    Ok(())
+}
+
 pub(super) const ASTRO: (&str, &[&str]) = ("astro/bin/astro.mjs", &["build"]);
 pub(super) const DOCUSAURUS: (&str, &[&str]) =
     ("@docusaurus/core/bin/docusaurus.mjs", &["build", "--no-minify"]);
@@ -443,9 +459,13 @@ fn a_code_block_is_a_figure_in_hugo() {
             &[("content/own.md", block), ("content/own.es.md", block), ("content/new.md", block)],
         )?;
         run_aside(&mut npx(&folder, blocks(recipe("Hugo"), "sh")[0]))?;
-        write(&folder, &[("content/new.md", &block.replace("The node", "This node"))])?;
+        write(
+            &folder,
+            &[("content/new.md", &block.replace("The node", "This node")), ("content/task.md", TASK)],
+        )?;
         let said = hugo(&folder)?;
-        assert!(said.matches("WARN").count() == 1 && said.contains("new.md:1:1"), "{said}");
+        assert!(said.matches("WARN").count() == 2 && said.contains("new.md:1:1"), "{said}");
+        expect_no_solution(&folder.join("public"))?;
         // Two languages, each wide and narrow.
         assert_eq!(project::files(&folder.join("public/recraft"))?.len(), 4);
 
