@@ -11,7 +11,7 @@
 
 use recraft_i18n::t;
 
-use super::reader;
+use super::reader::{self, Hidden};
 
 /// The longest text, in bytes. It still fits into a link.
 pub const TEXT_MAX: usize = 120_000;
@@ -101,7 +101,7 @@ impl Lecture {
         if text.len() > TEXT_MAX {
             return Err(too_long());
         }
-        let lecture = reader::read(text);
+        let lecture = reader::read(text, Hidden::Kept);
         if lecture.items.len() > ITEMS_MAX {
             return Err(t!(
                 "This lecture is too long. It can have at most {limit} slides. Divide it into two lectures.",
@@ -140,6 +140,11 @@ impl Lecture {
     }
 }
 
+/// The text of a lecture with only what the room sees. A comment can contain an answer, so students must not get it.
+pub fn without_comments(text: &str) -> String {
+    reader::read(text, Hidden::Dropped).text()
+}
+
 pub fn too_long() -> String {
     t!(
         "This lecture is too long. It can have at most {limit} kB. Divide it into two lectures.",
@@ -154,6 +159,23 @@ mod tests {
     fn titles_and_addresses(text: &str) -> Vec<(String, Option<String>)> {
         let items = Lecture::read(text).unwrap().items;
         items.iter().map(|item| (item.title.clone(), item.address().map(str::to_owned))).collect()
+    }
+
+    #[test]
+    fn students_get_the_same_slides_without_anything_that_the_room_does_not_see() {
+        let text = "---\nnotes: SECRET\n---\n<!-- SECRET -->\n# One <!-- SECRET -->\nA line <!-- SECRET\n\n## SECRET\n--> goes on.\n\
+                    <!-- SECRET -->\nThe same paragraph.\n[//]: # (SECRET)\n[comment]: <> (SECRET) <!-- SECRET -->\n\n\
+                    - [Votes](?lesson=a) <!-- SECRET -->\n?lesson=b ?lesson=c <!-- SECRET -->\n\nTwo <!-- SECRET -->\n===\n\
+                    --- <!-- SECRET -->\n<!-- SECRET →\nSeen.\n<!-- SECRET\nSECRET\n\n```\n<!-- code -->\n```\n\
+                    [Homework](?chapters=1-3) <!-- SECRET -->\n";
+        let shared = without_comments(text);
+        assert!(!shared.contains("SECRET") && shared.contains("<!-- code -->"), "{shared}");
+        let slides = |text: &str| {
+            let items = Lecture::read(text).unwrap().items;
+            items.into_iter().map(|item| (item.title, item.content, item.codes)).collect::<Vec<_>>()
+        };
+        assert_eq!(slides(&shared), slides(text));
+        assert_eq!(slides(text).len(), 5);
     }
 
     #[test]

@@ -92,8 +92,8 @@ pub struct Lectures {
     /// The last item, if this page has added it from the stage.
     added: Option<Added>,
     note: Option<Note>,
-    /// `None` until a lecture is open.
-    link: Option<Link>,
+    /// The link for students. `None` until a lecture is open.
+    pub link: Option<Link>,
     /// How many links have been made. Only the latest one is for the present text.
     links: u32,
 }
@@ -280,7 +280,7 @@ impl Lectures {
         self.link = Some(Link::Coming);
         let number = self.links;
         let on = page.on.clone();
-        let content = self.text.as_bytes().to_vec();
+        let content = list::without_comments(&self.text).into_bytes();
         browser::pack(Way::Pack, content.clone(), BODY_MAX, move |packed| {
             let code = match packed {
                 Ok(packed) => text::write(Packing::Deflated, &packed),

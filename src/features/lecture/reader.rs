@@ -11,13 +11,21 @@ const FENCE: &str = "```";
 /// Over how many more lines the words of a link can wrap.
 const WRAPS_MAX: usize = 4;
 
-pub fn read(text: &str) -> Lecture {
+/// What becomes of the lines that the room does not see: comments, and the settings of a site generator.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum Hidden {
+    #[default]
+    Kept,
+    Dropped,
+}
+
+pub fn read(text: &str, hidden: Hidden) -> Lecture {
     let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
     let lines: Vec<&str> = text.split(['\n', '\r']).collect();
     let (settings, later) = lines.split_at(front_matter(&lines));
-    let mut reader = Reader { later, ..Reader::default() };
+    let mut reader = Reader { later, hidden, ..Reader::default() };
     for line in settings {
-        reader.keep(line);
+        reader.keep_hidden(line);
     }
     while let Some(line) = reader.later.split_off_first() {
         reader.read_line(line);
@@ -66,6 +74,7 @@ struct Reader<'a> {
     /// The lines after the present one.
     later: &'a [&'a str],
     lecture: Lecture,
+    hidden: Hidden,
     comment: CommentState,
     is_in_code: bool,
     /// Whether the last visible line was a heading or text, and no empty line has followed.
@@ -99,11 +108,12 @@ impl Reader<'_> {
         if source.trim().is_empty() || is_rule(line) {
             self.is_in_paragraph = false;
             self.add_markdown("");
-            return self.keep(&parts.hidden);
+            return self.keep(if self.hidden == Hidden::Kept { &parts.hidden } else { "" });
         }
         if line.is_empty() {
-            return self.keep(source);
+            return self.keep_hidden(source);
         }
+        let source = if self.hidden == Hidden::Kept { source } else { &parts.visible };
         if let Some(heading) = heading_of(line) {
             return self.add_heading(heading, source.into());
         }
@@ -116,7 +126,7 @@ impl Reader<'_> {
         } else if !links.is_empty() {
             self.add_links(&links, parts, source);
         } else if is_comment(line) {
-            return self.keep(source);
+            return self.keep_hidden(source);
         } else if bullet.is_some() && line.starts_with('•') {
             self.add_text(&parts.visible.replacen('•', "-", 1), source);
         } else if bullet.is_none()
@@ -201,7 +211,7 @@ impl Reader<'_> {
             .items
             .extend(links.iter().map(|link| LectureItem::of_address(&link.title, &link.address)));
         if !parts.hidden.is_empty() {
-            self.keep(&parts.hidden);
+            self.keep_hidden(&parts.hidden);
         }
     }
 
@@ -238,6 +248,12 @@ impl Reader<'_> {
         };
         *source += "\n";
         *source += line;
+    }
+
+    fn keep_hidden(&mut self, line: &str) {
+        if self.hidden == Hidden::Kept {
+            self.keep(line);
+        }
     }
 
     fn report(&mut self, kind: FlawKind) {

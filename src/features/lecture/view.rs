@@ -10,8 +10,8 @@ use super::list::{Content, LectureItem};
 use super::target::{Opens, Target};
 use super::{Lectures, chooser, message};
 use crate::browser::{self, Home, WorkFailure, value_of};
-use crate::features::sharing::qr;
 use crate::features::sharing::view::Link;
+use crate::features::sharing::{qr, students};
 use crate::msg::{LectureMsg, Msg, PresentationMsg};
 use crate::page::Page;
 use crate::page::library::Library;
@@ -270,15 +270,17 @@ fn sharing(lectures: &Lectures, on: &Callback<Msg>) -> Element {
                 .child(p("dim").child(t!(
                     "With this link, each student goes through the lecture again, without points."
                 )))
-                .child(component::<CopyField>(copied));
+                .child(component::<CopyField>(copied))
+                .child(students::length_warning(text));
             if let Ok(code) = qr::code(link) {
                 let summary = el("summary").id("lecture-qr").child(t!("Show a QR code"));
                 part = part.child(el("details").child(summary).child(code));
             }
         }
         Some(Link::TooLong) => {
-            part = part
-                .child(p("note").child(t!("This lecture is too long for a link. Share its file instead.")));
+            part = part.child(
+                p("note").child(t!("This lecture is too long for a link. Divide it into two lectures.")),
+            );
         }
         Some(Link::Coming | Link::Nowhere) | None => {
             part = part.child(p("dim").child(t!("Creating the link…")));

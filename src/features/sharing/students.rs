@@ -60,6 +60,17 @@ pub fn what_they_get(stage: OnStage<'_>) -> &'static str {
     }
 }
 
+/// A file is no way out here, as it is for a run: the teacher's file has the solution or the comments.
+pub fn length_warning(link: &str) -> Option<Element> {
+    if link.len() <= recraft_share::GOOD_TEXT_MAX {
+        return None;
+    }
+    Some(p("note warn").child(t!(
+        "This link has {count} characters. Chat tools can cut off long links, so put it on a course page.",
+        count = link.len()
+    )))
+}
+
 pub(super) fn link(link: &AttrValue, form: &Form, on: &Callback<Msg>) -> Element {
     let copied = copy_field::Props {
         id: "students-link",
@@ -76,6 +87,7 @@ pub(super) fn link(link: &AttrValue, form: &Form, on: &Callback<Msg>) -> Element
         .id("for-students")
         .child(p("dim").child(form.students_get))
         .child((browser::home() != Home::Package).then(|| component::<CopyField>(copied)))
+        .child(length_warning(link))
         .child(code)
         .child(
             div("row").child(

@@ -10,12 +10,12 @@ use super::{CHAPTERS, OWN, QUIZ, Teachers};
 use crate::browser::{self, Home, value_of};
 use crate::features::inspector::view::parts::folded;
 use crate::features::lessons::course;
-use crate::features::sharing::qr;
+use crate::features::sharing::{qr, students};
 use crate::msg::{Chapter, Msg, TeachersMsg};
 use crate::page::library::Library;
 use crate::ui::checkbox::checkbox;
 use crate::ui::copy_field::{self, CopyField};
-use crate::ui::element::{Element, button, component, div, el, p, span};
+use crate::ui::element::{Element, button, component, div, el, fragment, p, span};
 use crate::ui::press::press;
 
 /// The kinds and the number of the questions.
@@ -93,14 +93,16 @@ pub(super) fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> E
     let link = if has_address { state.link(library.kinds().len()) } else { None };
     let link = link.map(|link| {
         let link = browser::address() + &link;
-        component::<CopyField>(copy_field::Props {
+        let warning = students::length_warning(&link);
+        let field = component::<CopyField>(copy_field::Props {
             id: "teachers-link",
             label: t!("The link for your students"),
             next: qr::warning_for_copy(&link),
             text: link.into(),
             verb: t!("Copy link"),
             is_primary: true,
-        })
+        });
+        fragment().child(field).child(warning)
     });
     let is_level = library
         .lessons()

@@ -69,5 +69,5 @@ pub const BODY_MAX: usize = 1 << 17;
 /// Codes with fewer bytes than this are not compressed.
 pub const WORTH_PACKING: usize = 160;
 
-/// Links should not be longer than this, because many programs cut them off.
-pub const GOOD_TEXT_MAX: usize = 8_000;
+/// Links should not be longer than this, because chat tools cut them off.
+pub const GOOD_TEXT_MAX: usize = 2_000;
