@@ -22,12 +22,21 @@ impl Arrival {
         Self { beat: start.step.map(|step| step - 1), moment, you: start.you }
     }
 
-    /// Returns why the reader cannot be their node, if they cannot.
+    /// Returns what the link asks for in vain, if anything.
     pub(super) fn go_there(self, session: &mut Session) -> Option<String> {
         if let Some(beat) = self.beat
             && let Some(card) = session.lesson()
         {
             session.act(Action::Lesson(LessonStep::To(card.lesson.place_of(beat))));
+            // The end counts as one more step.
+            let count = card.lesson.script.beats.len() - usize::from(card.lesson.has_opening);
+            if beat > count {
+                return Some(t!(
+                    "This link asks for step {step}, but the last one is step {count}.",
+                    step = beat + 1,
+                    count
+                ));
+            }
             if let Some(moment) = self.moment {
                 session.go_back(moment);
             }

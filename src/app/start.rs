@@ -2,8 +2,9 @@
 //! stored.
 
 use recraft_film::page::FIRST_CHAPTER;
-use recraft_i18n::punctuation::signs;
-use recraft_session::link::{Start, parse};
+use recraft_i18n::punctuation::{signs, without_full_stop};
+use recraft_i18n::t;
+use recraft_session::link::{Start, ignored, parse};
 use recraft_session::{Action, LessonStep, RulebookPage, Session, measure};
 use recraft_sim::command::Command;
 use yew::Callback;
@@ -47,6 +48,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     });
     run_benchmarks(&start);
     let mut session = session(&start);
+    problems.extend(start_load(&start, &query, &mut session).err());
     let is_plain = embedded.is_none() && problems.is_empty() && asks_for_nothing(&start, &query);
     session.origin.awaits_client = is_plain;
     let embedding = embedded.as_ref().map_or_default(|options| Embedding::new(options, on));
@@ -168,10 +170,35 @@ fn session(start: &Start) -> Session {
     let seed = start.seed.unwrap_or_else(browser::fresh_seed);
     let mut session = Session::with_chance(start.preset, seed, start.chance_of_run(browser::is_embedded()));
     play(start, &mut session);
-    if start.load > 0 {
-        session.act(Action::Do(Command::Load { clients: start.load, pause_us: LOAD_PAUSE_US }));
-    }
     session
+}
+
+/// Starts the clients that the URL asks for.
+///
+/// # Errors
+/// Says why they do not start.
+fn start_load(start: &Start, query: &str, session: &mut Session) -> Result<(), String> {
+    if start.load == 0 {
+        return Ok(());
+    }
+    let expected = if opens_other_run(start, query) {
+        t!("only a new run can start with clients")
+    } else {
+        session.act(Action::Do(Command::Load { clients: start.load, pause_us: LOAD_PAUSE_US }));
+        let Some(why) = session.complaint() else { return Ok(()) };
+        without_full_stop(why)
+    };
+    Err(ignored("load", &start.load.to_string(), expected))
+}
+
+/// Whether the URL opens something in place of the preset's run.
+fn opens_other_run(start: &Start, query: &str) -> bool {
+    let has_code = browser::is_embedded() && options(query).any(|option| option.starts_with("code"));
+    has_code
+        || start.story.is_some()
+        || start.lecture.is_some()
+        || needs_library(start)
+        || sharing::is_expected()
 }
 
 fn play(start: &Start, session: &mut Session) {

@@ -28,7 +28,7 @@ pub const RETRY_PAUSE_US: u64 = 60_000;
 /// The first client of a load. The ids of the others follow.
 pub const FIRST_LOAD_CLIENT: ClientId = ClientId(101);
 pub const MAX_CLIENTS: u32 = 64;
-pub(crate) const MAX_LOAD_CLIENTS: u32 = MAX_CLIENTS / 2;
+pub const MAX_LOAD_CLIENTS: u32 = MAX_CLIENTS / 2;
 
 /// Whether a load uses this id.
 #[must_use]

@@ -15,12 +15,10 @@ use recraft_scenario::chapters::{self, Chapters};
 use recraft_scenario::most_similar;
 use recraft_scenario::rulebook::LineRun;
 use recraft_sim::chance::Chance;
+use recraft_sim::client::MAX_LOAD_CLIENTS;
 
 use super::preset::{Preset, named};
 use super::speed::Speed;
-
-/// The largest number of clients that a link can start.
-const LOAD_MAX: u32 = 60;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Start {
@@ -123,16 +121,16 @@ pub fn parse(query: &str) -> (Start, Vec<String>) {
             problems.extend(start.set_rules(value).err());
         } else if let Err(expected) = start.set(name, value) {
             start.is_unclear |= matches!(name, "preset" | "seed" | "chance");
-            let value: String = value.chars().take(40).collect();
-            problems.push(t!(
-                "This link contains {name}={value}, which is ignored: {expected}.",
-                name,
-                value,
-                expected
-            ));
+            problems.push(ignored(name, value, &expected));
         }
     }
     (start, problems)
+}
+
+/// The sentence about an option of a URL that has no effect.
+pub fn ignored(name: &str, value: &str, expected: &str) -> String {
+    let value: String = value.chars().take(40).collect();
+    t!("This link contains {name}={value}, which is ignored: {expected}.", name, value, expected)
 }
 
 /// The Sandbox has keyed chance. An embedded lab does not: its host can read the seed, and load the same run with it later.
@@ -200,9 +198,9 @@ impl Start {
             }
             "load" => {
                 let clients = number(|| t!("the load must be a whole number of clients"))?;
-                let clients = u32::try_from(clients).ok().filter(|&clients| clients <= LOAD_MAX);
-                self.load =
-                    clients.ok_or_else(|| t!("the load can be at most {limit} clients", limit = LOAD_MAX))?;
+                let clients = u32::try_from(clients).ok().filter(|&clients| clients <= MAX_LOAD_CLIENTS);
+                self.load = clients
+                    .ok_or_else(|| t!("the load can be at most {limit} clients", limit = MAX_LOAD_CLIENTS))?;
             }
             "lesson" => self.lesson = Some(value.chars().take(80).collect()),
             "practice" => self.practice = Some(value.chars().take(80).collect()),
