@@ -10,8 +10,8 @@ use recraft_rules::book::{LineSet, Protocol};
 use recraft_scenario::lesson::script;
 use recraft_scenario::library::Entry;
 use recraft_scenario::moves::first_toy;
-use recraft_scenario::task::Judge;
-use recraft_scenario::{parse, practice};
+use recraft_scenario::task::{Judge, without_solution};
+use recraft_scenario::{parse, practice, with_edition};
 use recraft_session::{Action, Beside, Preset, RulebookPage, Selection, Session, Solution, TaskPlayer};
 use recraft_share::hand_in::SubmittedRun;
 use recraft_sim::chance::Chance;
@@ -283,7 +283,7 @@ impl Written {
             lesson = Rc::new(Rc::unwrap_or_clone(lesson).with_opening());
         }
         let with_task = match parse(&self.played.text).ok() {
-            Some(scenario) if scenario.task.is_some() => Some(scenario.as_of(self.edition())),
+            Some(scenario) if scenario.task.is_some() => Some(scenario.in_edition(self.edition())),
             _ => None,
         };
         let judge = with_task.as_ref().map(Judge::new).transpose();
@@ -302,7 +302,12 @@ impl Written {
                 session.add_captions(lesson);
             }
         }
-        let text = with_task.map_or_else(|| self.played.text.clone(), |scenario| scenario.without_solution());
+        let mut text =
+            without_solution(with_task.as_ref().map_or(&self.played.text, |scenario| &scenario.text));
+        if self.played.passes_in.is_some() {
+            // Without this line, a link would open in the edition in which the scenario passes.
+            text = with_edition(&text, self.edition());
+        }
         session.origin.text = Some(text.into());
         session.origin.task = task.map(Box::new);
         problem

@@ -7,6 +7,7 @@ use recraft_session::{Saved, Session};
 use recraft_sim::codec::{Codec, Reader, Unreadable, write_number};
 use recraft_sim::hash::StableHasher;
 use recraft_sim::{codec_of_choice, codec_of_record};
+use recraft_worker::PlayedScenario;
 
 use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
 use crate::keep::{bytes_of, text_of};
@@ -114,14 +115,34 @@ impl Codec for Box<LogSession> {
     }
 }
 
+/// The stored form leaves out `passes_in`, which matters only when the scenario opens.
 impl Codec for Box<Written> {
     fn write(&self, out: &mut Vec<u8>) {
-        self.played.write(out);
+        let played = &self.played;
+        played.text.write(out);
+        played.title.write(out);
+        played.about.write(out);
+        played.learned.write(out);
+        played.script.write(out);
+        played.failings.write(out);
+        played.edition_note.write(out);
+        played.is_experiment.write(out);
         self.asker.write(out);
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        Codec::read(from).map(|(played, asker)| Self::new(Written { played, asker }))
+        let played = PlayedScenario {
+            text: Codec::read(from)?,
+            title: Codec::read(from)?,
+            about: Codec::read(from)?,
+            learned: Codec::read(from)?,
+            script: Codec::read(from)?,
+            failings: Codec::read(from)?,
+            edition_note: Codec::read(from)?,
+            is_experiment: Codec::read(from)?,
+            passes_in: None,
+        };
+        Ok(Self::new(Written { played, asker: Codec::read(from)? }))
     }
 }
 

@@ -106,10 +106,10 @@ fn written(asker: Asker) -> Opening {
 }
 
 fn of_text(text: &str, asker: Asker) -> Opening {
-    as_of(text, Edition::LATEST, asker)
+    as_of(text, None, asker)
 }
 
-fn as_of(text: &str, edition: Edition, asker: Asker) -> Opening {
+fn as_of(text: &str, edition: Option<Edition>, asker: Asker) -> Opening {
     let mut answer = None;
     let request = codec::write(&Request::Play { text: text.into(), edition });
     serve(&request, &mut |bytes| answer = codec::read_own(bytes).ok());
@@ -525,14 +525,17 @@ fn a_damaged_text_is_refused_and_a_full_storage_gets_shorter_ones() {
 }
 
 #[test]
-fn the_page_says_that_it_plays_an_earlier_edition() {
+fn the_page_says_that_it_plays_a_link_in_an_earlier_edition() {
     // Only edition 1 repeats a snapshot so soon.
     let old = "recraft scenario 1\nnodes 3\nn1 starts with log 1(x = 1), committed 1\n\
                n2 starts with log 1(x = 1), committed 1\ncompact n1\nn1 times out\nuntil n1 sends install-snapshot\n\
                drop install-snapshot\nuntil n3 has a snapshot within 200ms\n";
     let said = |text: &str| {
         let mut lab = Lab::new(Setting::Page);
-        lab.activities.open(of_text(text, Asker::Reader), &mut lab.session).unwrap().problem
+        lab.activities
+            .open(as_of(text, Some(Edition::LATEST), Asker::Reader), &mut lab.session)
+            .unwrap()
+            .problem
     };
     assert!(said(old).is_some_and(|note| note.contains("uses edition 1")));
     assert_eq!(said(OWN_LESSON), None);
@@ -561,7 +564,7 @@ const TASK_BY_CHANCE: &str = include_str!("../../crates/apps/cli/tests/saved/own
 #[test]
 fn a_text_from_a_link_keeps_its_edition_in_its_task_and_for_students() {
     let mut lab = Lab::new(Setting::Page);
-    assert_eq!(lab.open(as_of(TASK_BY_CHANCE, Edition::RECOVERY, Asker::Reader)).problem, None);
+    assert_eq!(lab.open(as_of(TASK_BY_CHANCE, Some(Edition::RECOVERY), Asker::Reader)).problem, None);
     assert_eq!(lab.session.edition(), Edition::RECOVERY);
     lab.act(Action::Task(TaskStep::Begin));
     assert_eq!((lab.session.has_task(), lab.session.edition()), (true, Edition::RECOVERY));
@@ -573,7 +576,7 @@ fn a_text_from_a_link_keeps_its_edition_in_its_task_and_for_students() {
 fn an_attempt_of_an_earlier_edition_goes_on_and_its_solution_can_be_watched() {
     let begin = |edition| {
         let mut lab = Lab::new(Setting::Page);
-        lab.open(as_of(TASK_BY_CHANCE, edition, Asker::Reader));
+        lab.open(as_of(TASK_BY_CHANCE, Some(edition), Asker::Reader));
         lab.act(Action::Task(TaskStep::Begin));
         lab
     };

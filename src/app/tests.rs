@@ -16,6 +16,7 @@ mod chance;
 mod chapters;
 mod column;
 mod cue;
+mod defaults;
 mod endings;
 mod famous;
 mod glossary;

@@ -269,6 +269,8 @@ pub enum EditorMsg {
     Linked(bool),
     /// Play the lesson on the stage.
     Play,
+    /// Add the line that names this edition, and play the lesson.
+    PlayIn(Edition),
 }
 
 #[derive(Clone, Debug)]
@@ -411,6 +413,8 @@ pub enum OutageMsg {
     Type { field: usize, text: String },
     /// Fill these fields with the defaults of a program.
     Defaults(Timers),
+    /// Whether the experiment gets the names of the servers.
+    ShowNames(bool),
 }
 
 #[derive(Clone, Debug)]

@@ -1,9 +1,12 @@
 //! What the page does when another activity comes onto the stage: the keyboard focus, the dialog, and what it says. The
 //! activity itself is in [`crate::activity`].
 
+use recraft_i18n::punctuation::two_sentences;
 use recraft_i18n::t;
 use recraft_lesson::Layout;
+use recraft_protocol::edition::Edition;
 use recraft_scenario::library::Entry;
+use recraft_scenario::with_edition;
 use recraft_session::link::{Start, chance_of_new_runs};
 use recraft_session::{Preset, RulebookPage};
 use recraft_sim::chance::Chance;
@@ -14,7 +17,7 @@ use super::library::{named_scenarios, scenario};
 use super::narrator::Narrator;
 use crate::activity::{Activity, Asker, Opened, Opening, Returned, Shelves, StartAt, Written};
 use crate::browser;
-use crate::msg::{Msg, WhatIfMsg};
+use crate::msg::{EditorMsg, Msg, SharingMsg, WhatIfMsg};
 use crate::ui::notice::HOME;
 
 /// The button of a lesson that goes on.
@@ -28,6 +31,13 @@ pub fn lesson_closed() -> &'static str {
 /// The notice after a reload. People who open a URL again can expect a new run.
 pub fn run_is_back() -> &'static str {
     t!("Your own run is back, as you left it. It is paused.")
+}
+
+fn earlier_edition_passes(edition: Edition) -> String {
+    t!(
+        "This scenario passes in edition {edition} of the protocol. If it was written for that edition, add the line “edition {edition}”.",
+        edition
+    )
 }
 
 impl Page {
@@ -121,17 +131,38 @@ impl Page {
             played.failings.clear();
         }
         let flaws = std::mem::take(&mut played.failings);
+        let passes_in = played.passes_in;
         self.open(Opening::Written(Box::new(Written { played, asker }), start));
         if self.embedded.is_none()
             && let Some(first) = flaws.first()
         {
-            self.complain(t!(
+            let failure = t!(
                 "The run did not go as the lesson expects. Line {line}: {what}.",
                 line = first.line,
                 what = first.what
-            ));
+            );
+            self.complain(match passes_in {
+                // An unexpected violation has no line.
+                Some(edition) if flaws.len() == 1 => earlier_edition_passes(edition),
+                Some(edition) => two_sentences(failure, earlier_edition_passes(edition)),
+                None => failure,
+            });
         }
         self.flaws = flaws;
+    }
+
+    /// The button for the notice about a scenario that passes only in an earlier edition: that edition, and what the press does.
+    pub fn offer_of_edition(&self, notice: &str) -> Option<(Edition, Msg)> {
+        let Activity::Written(written) = self.activity() else { return None };
+        let edition = written.played.passes_in?;
+        if !notice.ends_with(&earlier_edition_passes(edition)) {
+            return None;
+        }
+        if written.asker == Asker::Author {
+            return Some((edition, Msg::Editor(EditorMsg::PlayIn(edition))));
+        }
+        let text = with_edition(&written.played.text, edition);
+        Some((edition, Msg::Sharing(SharingMsg::OpenText { text, plays: false })))
     }
 
     /// Adds the captions of this lesson or scenario to the run of a link.

@@ -1,7 +1,6 @@
 //! The embedding page controls the lab: its requests, and the responses.
 
 use recraft_i18n::t;
-use recraft_protocol::edition::Edition;
 use recraft_session::input::Source;
 use recraft_session::{Action, LessonStep, Travel};
 use recraft_sim::command::Command;
@@ -251,7 +250,7 @@ impl App {
         let then = waits.then;
         match what {
             What::Scenario(text) => {
-                return self.ask_worker(&Request::Play { text, edition: Edition::LATEST }, waits);
+                return self.ask_worker(&Request::Play { text, edition: None }, waits);
             }
             What::Link { fragment, arrival } => {
                 self.open_for(waits, &fragment, arrival);

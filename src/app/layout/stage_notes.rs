@@ -33,6 +33,10 @@ impl App {
                     .into(),
             );
         }
+        if let Some((edition, msg)) = self.page.offer_of_edition(text) {
+            let add = button("button").id("use-edition").on_click(press(on, msg));
+            return Some(add.child(t!("Use edition {edition}", edition)).into());
+        }
         if self.page.session.latest_deletion().is_some_and(|deletion| deletion == text) {
             return Some(
                 button("button")

@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use recraft_protocol::edition::Edition;
 use recraft_session::Session;
 use recraft_sim::codec::{read_own, write};
 use recraft_worker::{Answer, Request};
@@ -66,7 +65,7 @@ impl Lab {
     /// Opens a scenario, as its link does.
     pub fn with_scenario(text: &str) -> Self {
         let mut lab = Self::open("?preset=three");
-        let request = Request::Play { text: text.into(), edition: Edition::LATEST };
+        let request = Request::Play { text: text.into(), edition: None };
         recraft_worker::serve(&write(&request), &mut |bytes| match read_own(bytes).unwrap() {
             Answer::Played(played) => lab.app.page.open_scenario(played, Asker::Reader, StartAt::Beginning),
             other => panic!("{other:?}"),

@@ -69,7 +69,7 @@ fn names_in(part: Part) -> Vec<String> {
 
 fn written(text: &str, edition: Edition, start: StartAt) -> Opening {
     let mut answer = None;
-    serve(&codec::write(&Request::Play { text: text.into(), edition }), &mut |bytes| {
+    serve(&codec::write(&Request::Play { text: text.into(), edition: Some(edition) }), &mut |bytes| {
         answer = codec::read_own(bytes).ok();
     });
     let Some(Answer::Played(played)) = answer else { panic!("{answer:?}") };

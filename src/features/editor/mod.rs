@@ -5,6 +5,7 @@ pub mod view;
 
 use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
+use recraft_scenario::with_edition;
 use recraft_worker::{Answer, Request};
 
 use crate::activity::Asker;
@@ -16,7 +17,7 @@ use crate::page::Page;
 use crate::page::opening::FORWARD;
 use crate::ui::place::{before, place_of};
 use crate::work::{Job, News};
-use model::{BYTES_MAX, Diagnosis, Writing, blank, for_readers, with_head};
+use model::{BYTES_MAX, Diagnosis, Writing, blank, with_head};
 use view::WRITING;
 
 /// How long after the last key press the text is checked.
@@ -76,7 +77,7 @@ impl Editor {
             EditorMsg::Record => self.record(page),
             EditorMsg::Save => {
                 let writing = &self.writing;
-                if !browser::save(&writing.file_name(), "text/plain", writing.text.as_str()) {
+                if !browser::save(&writing.file_name(), "text/plain", &writing.to_export()) {
                     self.writing.diagnosis = Diagnosis::Unseen(
                         t!("This browser does not allow the page to save files. Copy the text instead.")
                             .into(),
@@ -86,12 +87,10 @@ impl Editor {
             EditorMsg::Link => {
                 let on = page.on.clone();
                 let page = browser::address();
-                NewLink::scenario(&for_readers(self.writing.text.as_str()), Edition::LATEST).pack(
-                    move |link| {
-                        let copied = move |done| on.emit(Msg::Editor(EditorMsg::Linked(done)));
-                        browser::copy(&format!("{page}#{link}"), copied);
-                    },
-                );
+                NewLink::scenario(&self.writing.to_export(), Edition::LATEST).pack(move |link| {
+                    let copied = move |done| on.emit(Msg::Editor(EditorMsg::Linked(done)));
+                    browser::copy(&format!("{page}#{link}"), copied);
+                });
             }
             EditorMsg::Linked(true) => self.writing.is_copied = true,
             EditorMsg::Linked(false) => {
@@ -100,12 +99,18 @@ impl Editor {
                         .into(),
                 );
             }
-            EditorMsg::Play => {
-                let text = self.writing.text.as_str().to_owned();
-                self.ask(&Request::Play { text, edition: Edition::LATEST }, page);
-                self.look_after(PATIENCE_MS, page);
+            EditorMsg::Play => self.play(page),
+            EditorMsg::PlayIn(edition) => {
+                self.typed(with_edition(self.writing.text.as_str(), edition), page);
+                self.play(page);
             }
         }
+    }
+
+    fn play(&mut self, page: &Page) {
+        let text = self.writing.text.as_str().to_owned();
+        self.ask(&Request::Play { text, edition: None }, page);
+        self.look_after(PATIENCE_MS, page);
     }
 
     /// Prepares the editor: loads the stored text, or a blank lesson.

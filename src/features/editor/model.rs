@@ -4,7 +4,8 @@
 //! the scenario. This module stores the text and the results, and turns a scenario into a lesson.
 
 use recraft_i18n::t;
-use recraft_scenario::parse;
+use recraft_protocol::edition::Edition;
+use recraft_scenario::with_edition;
 use recraft_worker::{Completion, Flaw};
 
 use crate::keep::TypedText;
@@ -64,11 +65,6 @@ after 3s
     )
 }
 
-/// The text for a link: without the solution of a task.
-pub fn for_readers(text: &str) -> String {
-    parse(text).map_or_else(|_| text.to_owned(), |scenario| scenario.without_solution())
-}
-
 /// The first lines of a lesson. The author replaces their texts.
 fn head() -> String {
     let title = t!("My lesson");
@@ -112,6 +108,11 @@ impl Writing {
         matches!(&self.diagnosis, Diagnosis::Flawed(flaws) if flaws.iter().any(|flaw| flaw.line == line))
     }
 
+    /// The text for a file or a link. It names its edition, so that it plays in the same way in a later lab.
+    pub fn to_export(&self) -> String {
+        with_edition(self.text.as_str(), Edition::LATEST)
+    }
+
     pub fn lines(&self) -> u32 {
         self.text.as_str().matches('\n').count() as u32 + 1
     }
@@ -148,7 +149,7 @@ mod tests {
     }
 
     fn tale_of(text: &str) -> PlayedScenario {
-        match ask(&Request::Play { text: text.into(), edition: recraft_protocol::edition::Edition::LATEST }) {
+        match ask(&Request::Play { text: text.into(), edition: None }) {
             Answer::Played(played) => played,
             other => panic!("{other:?}"),
         }
@@ -177,12 +178,6 @@ mod tests {
         let flawed = tale_of(&blank_task().replace("crash n3\n", ""));
         let [failing] = &flawed.failings[..] else { panic!("{:?}", flawed.failings) };
         assert_eq!(failing.line, 13, "{}", failing.what);
-        let shared = for_readers(&blank_task());
-        assert!(
-            shared.contains("goal ") && !shared.contains("solution") && !shared.contains("crash n1"),
-            "{shared}"
-        );
-        assert_eq!(for_readers("crush n1"), "crush n1", "a text with errors stays as it is");
     }
 
     #[test]

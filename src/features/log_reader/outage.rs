@@ -20,6 +20,7 @@ use crate::keep;
 use crate::log_session::{Log, LogSession};
 use crate::msg::{LogMsg, Msg, OutageMsg, WhatIfMsg};
 use crate::page::Page;
+use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, fragment, p, span};
 use crate::ui::press::{press, send};
 
@@ -33,6 +34,7 @@ pub struct Asking {
     /// In the order of [`TIMER_IDS`]. They stay for the next outage and the next log, where the user sees them again.
     timers: [String; 3],
     problem: String,
+    shows_names: bool,
 }
 
 fn message(msg: OutageMsg) -> Msg {
@@ -56,6 +58,7 @@ impl Asking {
         match msg {
             OutageMsg::Play(fault) => self.play(fault, page),
             OutageMsg::Type { field, text } => self.timers[field] = text,
+            OutageMsg::ShowNames(shows) => self.shows_names = shows,
             OutageMsg::Defaults(timers) => {
                 self.timers = [timers.heartbeat_us, timers.shortest_timeout_us, timers.longest_timeout_us]
                     .map(time_text);
@@ -86,7 +89,12 @@ impl Asking {
         }
         let chosen = log.incident_at(shown.event());
         let timers = if self.is_open { self.typed_timers() } else { None };
-        let made = from_log(&log.trace, &log.incidents, chosen, Answers { timers, fault });
+        let made = from_log(
+            &log.trace,
+            &log.incidents,
+            chosen,
+            Answers { timers, fault, shows_names: self.shows_names },
+        );
         // Another outage must not be chosen while the user answers.
         if shown.playback().is_playing() {
             page.act(Action::TogglePlay);
@@ -128,9 +136,9 @@ pub fn offer(log: &Log, chosen: usize, asking: &Asking, on: &Callback<Msg>) -> O
             .child(p("dim").id("outage-unplayable").child(unplayable.words()))
             .child(way_to_playable(log, on)),
         Ok(failover) if asking.is_open && !Questions::about(&log.trace, failover).is_empty() => {
-            questions(log, failover, asking, on)
+            fragment().child(names_switch(asking, on)).child(questions(log, failover, asking, on))
         }
-        Ok(_) => play_button(on),
+        Ok(_) => fragment().child(play_button(on)).child(names_switch(asking, on)),
     };
     Some(div("trace-outage").child(outages(log, chosen, on)).child(next))
 }
@@ -147,6 +155,12 @@ fn way_to_playable(log: &Log, on: &Callback<Msg>) -> Option<Element> {
     let travel = Action::Travel(Travel::ToEvent(log.playable_outage()?.try_into().ok()?));
     let way = button("button").id("outage-playable").on_click(press(on, Msg::Act(travel)));
     Some(way.child(t!("Choose one that it can play")))
+}
+
+fn names_switch(asking: &Asking, on: &Callback<Msg>) -> Element {
+    let wanted = !asking.shows_names;
+    let toggle = on.reform(move |_: Event| message(OutageMsg::ShowNames(wanted)));
+    checkbox("outage-names", asking.shows_names, toggle).child(t!("Include the server names"))
 }
 
 fn play_button(on: &Callback<Msg>) -> Element {

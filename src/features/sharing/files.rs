@@ -35,10 +35,8 @@ impl Sharing {
         if let Some(text) = page.session.text()
             && !self.form.has_captions
         {
-            // A file without the line is played in the latest edition.
-            let edition = page.session.edition();
-            let text = if edition == Edition::LATEST { text.into() } else { with_edition(text, edition) };
-            return self.say_saved(save(page, &text));
+            // Without this line, a later lab would play the file in its own latest edition.
+            return self.say_saved(save(page, &with_edition(text, page.session.edition())));
         }
         self.form_mut().say(t!("Saving the file…"));
         self.file(page, &scenario_request(&page.session, self.form.has_captions));
@@ -78,11 +76,17 @@ impl Sharing {
             return;
         };
         self.opening = name;
-        self.open_scenario(page, text, Edition::LATEST, StartAt::Beginning);
+        self.open_scenario(page, text, None, StartAt::Beginning);
     }
 
-    /// Asks the worker to play a scenario as of this edition. It will be shown at this moment.
-    pub(super) fn open_scenario(&mut self, page: &mut Page, text: String, edition: Edition, start: StartAt) {
+    /// Asks the worker to play a scenario. `edition` is the one that its link has recorded. It will be shown at `start`.
+    pub(super) fn open_scenario(
+        &mut self,
+        page: &mut Page,
+        text: String,
+        edition: Option<Edition>,
+        start: StartAt,
+    ) {
         self.start = start;
         self.coming = None;
         self.links += 1;
@@ -163,7 +167,6 @@ fn is_run_file(text: &str) -> bool {
     text.trim_start().starts_with('{') && text.contains("\"recraft-run-file\"")
 }
 
-/// Saves a scenario to the downloads. Returns whether the browser allows it.
 /// A written run with its title, unless that is only the name of a preset.
 pub fn file_text(run: String, has_captions: bool, page: &Page) -> String {
     match &page.session.origin.title {
@@ -173,6 +176,7 @@ pub fn file_text(run: String, has_captions: bool, page: &Page) -> String {
     }
 }
 
+/// Saves a scenario to the downloads. Returns whether the browser allows it.
 fn save(page: &Page, text: &str) -> bool {
     browser::save(&format!("{}.scenario", file_name(page)), "text/plain", text)
 }

@@ -15,7 +15,6 @@ pub mod worksheet;
 use std::rc::Rc;
 
 use recraft_i18n::t;
-use recraft_protocol::edition::Edition;
 use recraft_scene::lanes::Detail;
 use recraft_scene::view::View;
 use recraft_session::Action;
@@ -156,7 +155,7 @@ impl Sharing {
             SharingMsg::OpenText { text, plays } => {
                 self.opening = t!("A scenario").into();
                 self.plays_on = plays;
-                self.open_scenario(page, text, Edition::LATEST, StartAt::Beginning);
+                self.open_scenario(page, text, None, StartAt::Beginning);
             }
             SharingMsg::Captions(has_captions) => {
                 self.form_mut().has_captions = has_captions;
@@ -257,7 +256,7 @@ impl Sharing {
             Linked::Run => self.expect(page, IncomingRun::read(&content, &[])?),
             Linked::Scenario { edition, start } => {
                 self.opening = t!("A scenario").into();
-                self.open_scenario(page, text(content)?, edition, start);
+                self.open_scenario(page, text(content)?, Some(edition), start);
             }
             Linked::Log => {
                 let log = vec![(t!("The log").into(), Some(text(content)?))];

@@ -4,6 +4,7 @@
 use recraft_history::{History, Moment, Restoring};
 use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
+use recraft_scenario::task::without_solution;
 use recraft_session::{Action, Selection, Session, Speed, Travel, selection_numbers, selection_of};
 use recraft_share::library::LibraryRun;
 use recraft_share::origin::{Origin, in_common};
@@ -171,9 +172,9 @@ impl NewLink {
         Ok(Self { content: text.into(), kind: Kind::Scenario { edition: session.edition(), at } })
     }
 
-    /// A scenario at its beginning.
+    /// A scenario at its beginning, without the solution of its task.
     pub fn scenario(text: &str, edition: Edition) -> Self {
-        Self { content: text.into(), kind: Kind::Scenario { edition, at: None } }
+        Self { content: without_solution(text).into(), kind: Kind::Scenario { edition, at: None } }
     }
 
     /// The part of the link after the `#`. It has the content itself or the compressed content, whichever is

@@ -34,11 +34,13 @@ impl Fault {
     }
 }
 
-/// What the user knows. An answer counts only if there is its question.
+/// What the user knows and wants. An answer counts only if there is its question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answers {
     pub timers: Option<Timers>,
     pub fault: Option<Fault>,
+    /// Whether the nodes get the names of the real servers. In a link, the sender cannot see that it contains them.
+    pub shows_names: bool,
 }
 
 /// What the log does not show.
@@ -125,6 +127,7 @@ struct Plan<'a> {
     length: Fact<Length>,
     /// The lengths of the other outages of the same kind.
     others: Vec<Fact<Length>>,
+    shows_names: bool,
 }
 
 /// The text of the experiment for the incident at the place `chosen`. `incidents` are all those of this trace.
@@ -178,7 +181,15 @@ pub fn from_log(
         }
     }
     let length = length_of(&incident, failover, timers);
-    Ok(text::write(&Plan { trace, failover, timers, fault, length, others }))
+    Ok(text::write(&Plan {
+        trace,
+        failover,
+        timers,
+        fault,
+        length,
+        others,
+        shows_names: answers.shows_names,
+    }))
 }
 
 fn length_of(incident: &Incident, failover: &Failover, timers: Fact<Timers>) -> Fact<Length> {

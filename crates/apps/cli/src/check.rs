@@ -4,13 +4,15 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
-use recraft_scenario::model::{Scenario, Who};
+use recraft_scenario::model::{EditionSource, Scenario, Who};
 use recraft_scenario::moves::{Review, review};
-use recraft_scenario::task::{Task, needs_no_action, solve};
+use recraft_scenario::task::{Task, earlier_edition_of_solution, needs_no_action, solve};
+use recraft_scenario::{errors_in_other_parts, play};
 
-use crate::files::{complain, load_whole, print};
-use crate::verdict::Verdict;
+use crate::files::{Bad, complain, load_whole, print};
+use crate::verdict::{Verdict, advise_edition};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
@@ -23,7 +25,7 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: &Options) -> Verdict {
-    let one = |path: &PathBuf| match load_whole(path) {
+    let one = |path: &PathBuf| match load_all_parts(path) {
         Ok(scenario) => {
             if !options.quiet {
                 let title = scenario.title.as_deref().unwrap_or("untitled scenario");
@@ -38,12 +40,15 @@ pub(crate) fn run(options: &Options) -> Verdict {
             for failure in &failures {
                 eprintln!("{}: line {}: {}", path.display(), failure.line, failure.what);
             }
-            let of_moves = if failures.is_empty() { Verdict::Held } else { Verdict::Failed };
-            if scenario.task.is_some() {
-                check_task(path, &scenario, options.quiet).max(of_moves)
-            } else {
-                of_moves
+            if scenario.task.is_some() && check_task(path, &scenario, options.quiet) == Verdict::Failed {
+                advise_edition(path, earlier_edition_of_solution(&scenario));
+                return Verdict::Failed;
             }
+            if failures.is_empty() {
+                return Verdict::Held;
+            }
+            advise_edition(path, earlier_edition_of_moves(&scenario));
+            Verdict::Failed
         }
         Err(bad) => complain(path, &bad),
     };
@@ -52,6 +57,25 @@ pub(crate) fn run(options: &Options) -> Verdict {
         eprintln!("No errors. To see whether a scenario goes as it expects, use `recraft run`");
     }
     verdict
+}
+
+/// Loads a scenario, and also reads the parts of `one of` that its seed does not choose.
+fn load_all_parts(path: &Path) -> Result<Scenario, Bad> {
+    let scenario = load_whole(path)?;
+    let errors = errors_in_other_parts(&scenario.text);
+    if errors.is_empty() { Ok(scenario) } else { Err(Bad::Text(errors)) }
+}
+
+/// The latest earlier edition in which a scenario passes and its challenges can be won, unless it names its edition.
+fn earlier_edition_of_moves(scenario: &Scenario) -> Option<Edition> {
+    if scenario.edition_source == EditionSource::Line {
+        return None;
+    }
+    let mut editions = scenario.setup.edition.earlier();
+    editions.find(|edition| {
+        let earlier = scenario.in_edition(*edition);
+        play(&earlier).passed() && review(&earlier).failures.is_empty()
+    })
 }
 
 /// Warns if a goal depends on a certain node that neither the task nor the goal mentions. Then a right solution with
@@ -87,13 +111,7 @@ fn check_task(path: &Path, scenario: &Scenario, quiet: bool) -> Verdict {
     let path = path.display();
     scenario.task.iter().for_each(|task| warn_of_nodes(&path.to_string(), task));
     match solve(scenario) {
-        Ok(Some((report, verdict))) if verdict.is_solved() => {
-            let edition = report.run.setup.edition;
-            if edition != scenario.setup.edition {
-                eprintln!(
-                    "{path}: the solution works only in edition {edition} of the protocol. Add the line `edition {edition}`, so that your students get this edition."
-                );
-            }
+        Ok(Some((_, verdict))) if verdict.is_solved() => {
             if !quiet {
                 print(&format!("{path}: the solution works. {verdict}\n"));
             }

@@ -5,7 +5,8 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use recraft_search::explore::Report;
 
-use crate::files::{print, save};
+use crate::files::print;
+use crate::output::{FileKind, paths, save};
 use crate::verdict::Verdict;
 
 #[derive(Debug, Args)]
@@ -26,7 +27,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let total = Report::combine(&reports)?;
     if let Some(file) = &options.output {
         let text = serde_json::to_string_pretty(&total).map_err(|error| error.to_string())? + "\n";
-        save(file, &text)?;
+        save(file, FileKind::Json, &paths(&options.files), text)?;
     }
     let summary = &total.summary;
     let seed = total.campaign.seed;

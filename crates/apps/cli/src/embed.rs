@@ -10,8 +10,9 @@ use recraft_history::Moment;
 use recraft_scenario::model::Scenario;
 use recraft_scenario::{Report, play_in_its_edition};
 
-use crate::files::{complain, load_whole, print, save};
+use crate::files::{complain, load_whole, print};
 use crate::library;
+use crate::output::{FileKind, save};
 use crate::verdict::Verdict;
 
 /// Where the lab is.
@@ -102,7 +103,7 @@ pub(crate) fn print_link(options: &LinkOptions) -> Result<Verdict, String> {
     let link = linked(&options.lab, &scenario.text, &report, moment_at(&report, options.at.unwrap_or(0)))?;
     let link = ask.map_or_else(|| link.clone(), |ask| link.replacen('#', &format!("?{ask}#"), 1));
     print(&format!("{link}\n"));
-    Ok(verdict(&report))
+    Ok(Verdict::of_scenario(&options.file, &report))
 }
 
 pub(crate) fn print_html(options: &EmbedOptions) -> Result<Verdict, String> {
@@ -124,12 +125,12 @@ pub(crate) fn print_html(options: &EmbedOptions) -> Result<Verdict, String> {
     let address = match &options.picture {
         None => data_address(&svg),
         Some(path) => {
-            save(path, &svg)?;
+            save(path, FileKind::Svg, &[&options.file], svg)?;
             path_address(&path.to_string_lossy())
         }
     };
     print(&html(&address, &title, &link));
-    Ok(verdict(&report))
+    Ok(Verdict::of_scenario(&options.file, &report))
 }
 
 fn run(file: &Path) -> Option<(Scenario, Report)> {
@@ -147,12 +148,4 @@ fn run(file: &Path) -> Option<(Scenario, Report)> {
 
 fn linked(lab: &Lab, text: &str, report: &Report, at: Moment) -> Result<String, String> {
     link(lab.needed()?, text, report, at)
-}
-
-fn verdict(report: &Report) -> Verdict {
-    if report.passed() {
-        return Verdict::Held;
-    }
-    eprintln!("recraft: the scenario does not go as it expects. `recraft run` says why");
-    Verdict::Failed
 }

@@ -11,7 +11,8 @@ use recraft_scenario::practice::quiz::QUESTIONS_MAX;
 use recraft_scene::animate::Animation;
 
 use crate::embed::Lab;
-use crate::files::{print, save};
+use crate::files::print;
+use crate::output::{FileKind, save};
 use crate::verdict::Verdict;
 
 #[derive(Debug, Args)]
@@ -72,7 +73,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let picture = |scene, title: &str| data_address(&Animation::still(&scene).svg(1, title, Some(THEME)));
     let page = exam.page(Addresses { picture, link: &link })?;
     match &options.output {
-        Some(path) => save(path, &page)?,
+        Some(path) => save(path, FileKind::Html, &[], page)?,
         None => print(&page),
     }
     Ok(Verdict::Held)

@@ -27,8 +27,9 @@ use recraft_sim::event::{Event, What};
 use recraft_sim::run::Run;
 use recraft_sim::world::World;
 
-use crate::files::{print, save};
+use crate::files::print;
 use crate::interrupt;
+use crate::output::{self, FileKind, save, save_in};
 use crate::verdict::Verdict;
 
 #[derive(Debug, Args)]
@@ -177,6 +178,9 @@ fn mistake(text: &str) -> Result<AnyMistake, String> {
 const ENOUGH: u64 = 10;
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
+    if let Some(path) = &options.report {
+        output::check(path, FileKind::Json, &output::paths(&options.rules))?;
+    }
     interrupt::listen();
     let began = Instant::now();
     let cores = std::thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
@@ -211,7 +215,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     } else if let Some(path) = &options.report {
         let report = Report { campaign, shards: vec![options.shard], summary, elapsed_seconds };
         let text = serde_json::to_string(&report).map_err(|error| error.to_string())?;
-        save(path, &(text + "\n"))?;
+        save(path, FileKind::Json, &output::paths(&options.rules), text + "\n")?;
     }
     Ok(match (passed, interrupt::asked()) {
         (false, _) => Verdict::Failed,
@@ -329,15 +333,14 @@ fn failure_words(failure: &Failure) -> String {
 
 /// Saves a failing run as a scenario that expects the same failure. Returns a message with the file's name.
 fn save_run(directory: &Path, name: &str, run: &Run, ended_us: u64, violated: Option<Property>) -> String {
-    let file = directory.join(format!("{name}.scenario"));
+    let name = format!("{name}.scenario");
     let mut scenario = recraft_scenario::write(run, ended_us);
     if let Some(property) = violated {
         scenario += &format!("expect violation {property}\n");
     }
-    let written = std::fs::create_dir_all(directory).and_then(|()| std::fs::write(&file, scenario));
-    match written {
-        Ok(()) => format!("  saved as {}\n", file.display()),
-        Err(error) => format!("  could not be saved as {}: {error}\n", file.display()),
+    match save_in(directory, &name, FileKind::Scenario, &scenario) {
+        Ok(()) => format!("  saved as {}\n", directory.join(name).display()),
+        Err(error) => format!("  could not be saved: {error}\n"),
     }
 }
 

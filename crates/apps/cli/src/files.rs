@@ -125,11 +125,6 @@ pub(crate) fn read_log(path: &Path) -> std::io::Result<Vec<u8>> {
     }
 }
 
-/// Writes a file. An error names the file.
-pub(crate) fn save(path: &Path, text: &str) -> Result<(), String> {
-    std::fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
-}
-
 /// A new temporary folder that only this user can read.
 pub(crate) fn private_folder() -> Result<PathBuf, String> {
     use std::hash::{BuildHasher as _, RandomState};

@@ -1,13 +1,15 @@
 //! `recraft film`: draws the film of a live figure, and prints its element. `recraft-lab film` in the npm package does the same.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use recraft_film::{Attributes, Request, draw, path_address};
 use recraft_scenario::library::Entry;
+use recraft_scenario::model::{EditionSource, Scenario};
+use recraft_scenario::{play_in_its_edition, with_edition};
 
-use crate::files::{complain, load_whole, print, save};
+use crate::files::{complain, load_whole, print};
+use crate::output::{FileKind, save_in};
 use crate::verdict::Verdict;
 
 #[derive(Debug, Args)]
@@ -45,7 +47,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         attributes.insert("scenario".into(), name.into());
     } else {
         match load_whole(&options.file) {
-            Ok(scenario) => attributes.insert("code".into(), scenario.text),
+            Ok(scenario) => attributes.insert("code".into(), code_of(scenario)),
             Err(bad) => return Ok(complain(&options.file, &bad)),
         };
     }
@@ -77,12 +79,18 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         eprintln!("recraft: {note}. It loads the simulator at once");
     }
     for (name, content) in &figure.files {
-        fs::create_dir_all(folder)
-            .map_err(|error| format!("{} cannot be made: {error}", folder.display()))?;
-        save(&folder.join(name), content)?;
+        save_in(folder, name, FileKind::Svg, content)?;
     }
     print(&format!("{}\n", figure.html));
     Ok(Verdict::Held)
+}
+
+/// The text for the element. Only a line in it can carry the edition of a link.
+fn code_of(scenario: Scenario) -> String {
+    if scenario.edition_source == EditionSource::Recorded {
+        return with_edition(&scenario.text, play_in_its_edition(&scenario).run.setup.edition);
+    }
+    scenario.text
 }
 
 /// The name of a scenario of the library, unless there is a file with this name.

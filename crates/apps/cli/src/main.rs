@@ -21,6 +21,7 @@ mod library;
 mod link;
 mod markdown;
 mod open;
+mod output;
 mod overview;
 mod render;
 mod report;

@@ -7,7 +7,7 @@ use clap::Args;
 use recraft_figure::{Document, Settings, Style, lab_of};
 
 use crate::embed::Lab;
-use crate::files::save;
+use crate::output::{FileKind, save_in};
 use crate::verdict::Verdict;
 
 #[derive(Debug, Args)]
@@ -49,20 +49,27 @@ fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
         }
     };
     let folder = path.parent().unwrap_or(Path::new("")).join(&options.pictures);
-    let pictures = document.pictures.iter().map(|(name, svg)| (folder.join(name), svg));
-    let files = pictures.chain([(path.to_owned(), &document.text)]);
-    let changed: Vec<(PathBuf, &String)> =
-        files.filter(|(path, content)| fs::read_to_string(path).ok().as_ref() != Some(content)).collect();
+    let is_outdated = |file: &Path, content: &str| !fs::read_to_string(file).is_ok_and(|old| old == content);
+    let mut pictures = document.pictures;
+    pictures.retain(|(name, svg)| is_outdated(&folder.join(name), svg));
+    let mut changed: Vec<PathBuf> = pictures.iter().map(|(name, _)| folder.join(name)).collect();
+    if document.text != text {
+        changed.push(path.to_owned());
+    }
     if options.check {
-        for (path, _) in &changed {
+        for path in &changed {
             eprintln!("{}: this is not up to date. Run `recraft markdown` without --check", path.display());
         }
         return Ok(if changed.is_empty() { Verdict::Held } else { Verdict::Failed });
     }
-    for (path, content) in changed {
-        let folder = path.parent().map_or(Ok(()), fs::create_dir_all);
-        folder.map_err(|error| format!("{}: {error}", path.display()))?;
-        save(&path, content)?;
+    for (name, svg) in &pictures {
+        save_in(&folder, name, FileKind::Svg, svg)?;
+    }
+    if document.text != text {
+        // This is the only command whose job is to change its input.
+        fs::write(path, &document.text).map_err(|error| format!("{}: {error}", path.display()))?;
+    }
+    for path in changed {
         println!("{}", path.display());
     }
     Ok(Verdict::Held)

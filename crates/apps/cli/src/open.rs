@@ -18,7 +18,8 @@ use recraft_scenario::play_in_its_edition;
 use recraft_share::{Packing, text};
 use recraft_trace::{Source, plain};
 
-use crate::files::{Bad, complain, load, print, private_folder, read_log, save};
+use crate::files::{Bad, complain, load, print, private_folder, read_log};
+use crate::output::{FileKind, save};
 use crate::verdict::Verdict;
 use crate::{library, student_raft};
 
@@ -72,7 +73,9 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         }
         _ => private_folder()?.join(PAGE),
     };
-    save(&path, &html)?;
+    let page = page_file(options);
+    let inputs: Vec<&Path> = options.file.as_deref().into_iter().chain([page.as_path()]).collect();
+    save(&path, FileKind::Html, &inputs, html)?;
     let path = std::path::absolute(&path).unwrap_or(path);
     if options.output.is_none() && !show(&path) {
         eprintln!("recraft: no browser could be started. Open this file in your browser:");
@@ -92,6 +95,8 @@ fn opening(file: &Path) -> Result<Opening, Bad> {
     let bad = match load(file) {
         Ok(scenario) => {
             let report = play_in_its_edition(&scenario);
+            // The page is the best place to see why a scenario fails, so it opens all the same.
+            Verdict::of_scenario(file, &report);
             let moment = crate::link::moment(file, &report).unwrap_or_else(|| moment_at(&report, 0));
             let link = link("", &scenario.text, &report, moment).map_err(Bad::File)?;
             return at(link.trim_start_matches('/').to_owned());
@@ -118,9 +123,14 @@ fn opening(file: &Path) -> Result<Opening, Bad> {
     Ok(Opening { address: "#log-inside".into(), log: Some(format!("{name}\n{text}")) })
 }
 
-fn with_opening(options: &Options, opening: &Opening) -> Result<String, String> {
+/// The lab as one file.
+fn page_file(options: &Options) -> PathBuf {
     let beside = || Some(env::current_exe().and_then(fs::canonicalize).ok()?.with_file_name(PAGE));
-    let page = options.page.clone().or_else(beside).unwrap_or_else(|| PAGE.into());
+    options.page.clone().or_else(beside).unwrap_or_else(|| PAGE.into())
+}
+
+fn with_opening(options: &Options, opening: &Opening) -> Result<String, String> {
+    let page = page_file(options);
     let get = format!(
         "{PAGE} is in the archive of this program, and on the Releases page of its repository. In a copy of the \
          project, `cargo xtask bundle` makes it. Put it beside this program, or name it with --page"

@@ -11,8 +11,9 @@ use recraft_scenario::{Report, play_in_its_edition};
 use recraft_scene::palette::Theme;
 use recraft_scene::spacetime::{self, Diagram, DiagramSettings, Lives};
 
-use crate::files::{complain, load_part, print, save};
+use crate::files::{complain, load_part, print};
 use crate::link;
+use crate::output::{FileKind, save};
 use crate::verdict::Verdict;
 
 #[derive(Debug, Args)]
@@ -107,12 +108,12 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         None => picture(&report, at, &title, style(options)),
     };
     write(options, &drawn)?;
-    Ok(if report.passed() { Verdict::Held } else { Verdict::Failed })
+    Ok(Verdict::of_scenario(&options.file, &report))
 }
 
 fn write(options: &Options, drawn: &str) -> Result<(), String> {
     if let Some(path) = &options.output {
-        return save(path, drawn);
+        return save(path, FileKind::Svg, &[&options.file], drawn);
     }
     print(drawn);
     Ok(())

@@ -18,8 +18,9 @@ use recraft_scenario::player::{Telling, Told};
 use recraft_scenario::{Report, edition_note, kebab, play_in_its_edition_until, time_text};
 use recraft_share::file::{self, RunFile};
 
-use crate::files::{complain, load, print, save};
-use crate::verdict::Verdict;
+use crate::files::{complain, load, print};
+use crate::output::{self, FileKind, save};
+use crate::verdict::{Verdict, advise_edition};
 use crate::{interrupt, link, report};
 
 /// How long a scenario can play without a sign.
@@ -47,8 +48,8 @@ pub(crate) struct Options {
     /// Write the run to this file as JSON, for other programs
     #[arg(long, value_name = "FILE")]
     run_file: Option<PathBuf>,
-    /// Play only in this edition of the protocol: a number, or `latest`. Without it, a failing scenario that names no
-    /// edition is also tried in the earlier ones
+    /// Play in this edition of the protocol: a number, or `latest` (default: the one that the scenario or link names, or
+    /// else the latest)
     #[arg(long, value_name = "N", value_parser = edition)]
     edition: Option<Edition>,
     /// Print only failures, and one line for each file
@@ -67,6 +68,14 @@ pub(crate) fn edition(text: &str) -> Result<Edition, String> {
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     if (options.trace.is_some() || options.run_file.is_some()) && options.files.len() > 1 {
         return Err("--trace and --run-file write one run. Name only one scenario".into());
+    }
+    for (path, kind) in [(&options.trace, FileKind::JsonLines), (&options.run_file, FileKind::Json)] {
+        if let Some(path) = path {
+            output::check(path, kind, &output::paths(&options.files))?;
+        }
+    }
+    if options.trace.is_some() && options.trace == options.run_file {
+        return Err("--trace and --run-file write two files. Name one for each".into());
     }
     interrupt::listen();
     let mut verdict = Verdict::Held;
@@ -106,13 +115,19 @@ fn tell(path: &Path, options: &Options) -> Result<Verdict, String> {
     } else {
         print(&words(&name, &scenario, &report, options.quiet));
     }
+    advise_edition(path, report.passes_in);
     let end_us = report.world.now_us();
     if let Some(place) = &options.trace {
-        save(place, &trace::trace(&report.run, end_us))?;
+        save(place, FileKind::JsonLines, &[path], trace::trace(&report.run, end_us))?;
     }
     if let Some(place) = &options.run_file {
         let at = Moment { at_us: end_us, given: report.run.commands.len() };
-        save(place, &file::write(&RunFile { title: scenario.title, run: report.run.clone(), at }))?;
+        save(
+            place,
+            FileKind::Json,
+            &[path],
+            file::write(&RunFile { title: scenario.title, run: report.run.clone(), at }),
+        )?;
     }
     Ok(match report.passed() {
         _ if interrupt::asked() => Verdict::Interrupted,

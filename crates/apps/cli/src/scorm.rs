@@ -9,13 +9,14 @@ use recraft_figure::{fragment, moment_at};
 use recraft_grading::Assignment;
 use recraft_i18n::xml::escape;
 use recraft_scenario::chapters::{ChapterWork, Chapters};
-use recraft_scenario::play_in_its_edition;
 use recraft_scenario::player::Telling;
+use recraft_scenario::{Report, play_in_its_edition};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
 use crate::files::{complain, load};
 use crate::library;
+use crate::output::{FileKind, paths, save};
 use crate::verdict::Verdict;
 
 const SCRIPT: &str = include_str!("scorm/course.js");
@@ -66,10 +67,15 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
             items.push(Item { points: quiz.points(), name: quiz.name, title: quiz.title, address });
             continue;
         }
-        match load(path) {
-            Ok(scenario) => items.push(item(path, &scenario)?),
+        let scenario = match load(path) {
+            Ok(scenario) => scenario,
             Err(bad) => return Ok(complain(path, &bad)),
+        };
+        let report = play_in_its_edition(&scenario);
+        if Verdict::of_scenario(path, &report) == Verdict::Failed {
+            return Ok(Verdict::Failed);
         }
+        items.push(item(path, &scenario, &report)?);
     }
     stay_within_chapters(&mut items);
     files.insert(0, ("index.html".into(), course(&options.title, &items).into_bytes()));
@@ -79,12 +85,12 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let manifest = manifest(&options.title, &names);
     files.insert(0, ("imsmanifest.xml".into(), manifest.into_bytes()));
     let bytes = zipped(&files).map_err(|error| format!("the package cannot be written: {error}"))?;
-    fs::write(&options.output, &bytes).map_err(|error| format!("{}: {error}", options.output.display()))?;
+    save(&options.output, FileKind::Zip, &paths(&options.lessons), &bytes)?;
     eprintln!("{}: {} lessons and tasks, {} kB", options.output.display(), items.len(), bytes.len() / 1_000);
     Ok(Verdict::Held)
 }
 
-fn item(path: &Path, scenario: &recraft_scenario::model::Scenario) -> Result<Item, String> {
+fn item(path: &Path, scenario: &recraft_scenario::model::Scenario, report: &Report) -> Result<Item, String> {
     let file = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let title = scenario.title.clone().filter(|title| !title.trim().is_empty()).unwrap_or(file);
     let points = Assignment::new(&title, scenario).ok().flatten().map_or(0, |assignment| assignment.points());
@@ -97,7 +103,6 @@ fn item(path: &Path, scenario: &recraft_scenario::model::Scenario) -> Result<Ite
             points,
         });
     }
-    let report = play_in_its_edition(scenario);
     let tells = report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
     if scenario.task.is_none() && !tells {
         return Err(format!(
@@ -105,7 +110,7 @@ fn item(path: &Path, scenario: &recraft_scenario::model::Scenario) -> Result<Ite
             path.display()
         ));
     }
-    let address = format!("{LAB}/index.html#{}", fragment(&scenario.text, &report, moment_at(&report, 0))?);
+    let address = format!("{LAB}/index.html#{}", fragment(&scenario.text, report, moment_at(report, 0))?);
     Ok(Item { name: String::new(), title, address, points })
 }
 

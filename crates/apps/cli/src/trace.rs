@@ -16,7 +16,8 @@ use recraft_trace::words::leaders::{self, Period};
 use recraft_trace::{Format, Gap, GapKind, Source, Trace, open, plain, words};
 use serde::Serialize;
 
-use crate::files::{print, printable, read_log, save};
+use crate::files::{print, printable, read_log};
+use crate::output::{self, FileKind, paths, save};
 use crate::verdict::Verdict;
 
 /// The name of the JSON format, and its version.
@@ -65,6 +66,13 @@ pub(crate) struct Options {
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
+    let inputs = paths(&options.files);
+    for path in options.picture.iter().chain(&options.timeline) {
+        output::check(path, FileKind::Svg, &inputs)?;
+    }
+    if options.picture.is_some() && options.picture == options.timeline {
+        return Err("--picture and --timeline draw two pictures. Name a file for each".into());
+    }
     let mut texts = Vec::new();
     for path in &options.files {
         let name = path.display().to_string();
@@ -87,10 +95,10 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         sources.iter().enumerate().map(|(file, source)| lines_of(&trace, file, source.text)).collect();
     let analysis = Analysis { trace: &trace, sources: &sources, lines, findings: check(&trace) };
     if let Some(path) = &options.picture {
-        save(path, &analysis.picture())?;
+        save(path, FileKind::Svg, &inputs, analysis.picture())?;
     }
     if let Some(path) = &options.timeline {
-        save(path, &timeline::picture(&analysis)?)?;
+        save(path, FileKind::Svg, &inputs, timeline::picture(&analysis)?)?;
     }
     if options.outage.experiment {
         print(&experiment::text(&analysis, &options.outage)?);

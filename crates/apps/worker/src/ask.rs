@@ -26,8 +26,8 @@ pub enum Request {
     /// Play a scenario: [`Answer::Played`], or [`Answer::Checked`] if it has errors.
     Play {
         text: String,
-        /// The latest edition of the protocol, or the one that a link has recorded.
-        edition: Edition,
+        /// The edition of the protocol that a link has recorded. `None` for a text from anywhere else.
+        edition: Option<Edition>,
     },
     /// Write a run as a scenario: [`Answer::Written`].
     Write {
@@ -113,10 +113,12 @@ pub struct PlayedScenario {
     pub script: Script,
     /// The expectations that were not met and the steps that failed, each at the beginning of its line.
     pub failings: Vec<Flaw>,
-    /// Says so if the scenario passes only in an earlier edition of the protocol, which it does not name.
+    /// Says so if a link is played in an earlier edition of the protocol than the one that it has recorded.
     pub edition_note: Option<String>,
     /// Whether it is an experiment. Then the run is its first one.
     pub is_experiment: bool,
+    /// If the scenario fails and names no edition: the latest earlier one in which it passes. The last failing says so.
+    pub passes_in: Option<Edition>,
 }
 
 impl Answer {
@@ -169,5 +171,6 @@ codec_of_record!(PlayedScenario {
     script,
     failings,
     edition_note,
-    is_experiment
+    is_experiment,
+    passes_in
 });

@@ -7,12 +7,13 @@ use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
 use recraft_scenario::lesson::script;
 use recraft_scenario::model::Scenario;
-use recraft_scenario::moves::{Review, review};
+use recraft_scenario::moves::review;
 use recraft_scenario::player::{Player, Told};
-use recraft_scenario::task::{needs_no_action, solve};
+use recraft_scenario::task::{earlier_edition_of_solution, needs_no_action, solve};
 use recraft_scenario::write::write_with_notes;
 use recraft_scenario::{
-    ScenarioError, Warning, complete, edition_note, harm, parse, parse_as_of, play_in_its_edition,
+    ScenarioError, Warning, complete, edition_advice, edition_note, errors_in_other_parts, harm, parse,
+    parse_as_of, play_in_its_edition, typed, with_edition,
 };
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::codec;
@@ -102,25 +103,43 @@ fn go(search_job: &SearchJob, now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(A
 }
 
 fn check(text: &str) -> Answer {
-    let flaw = |Warning { line, what }| Flaw {
-        line: line as u32,
-        column: 1,
-        width: 1,
-        what: t!("warning: {what}", what),
+    let scenario = match parse(text) {
+        Ok(scenario) => scenario,
+        Err(errors) => return Answer::Checked(flaws(errors)),
     };
-    let warnings = |mut scenario: Scenario| {
-        if (scenario.task.is_some() || scenario.has_moves()) && is_short(&scenario) {
-            let idle = needs_no_action(&scenario);
-            let Review { warnings, failures } = review(&scenario);
-            scenario.warnings.extend(warnings.into_iter().chain(failures).chain(idle));
-        }
-        scenario.warnings
-    };
-    match parse(text).map(warnings) {
-        Ok(warnings) if warnings.is_empty() => Answer::Checked(Vec::new()),
-        Ok(warnings) => Answer::Warned(warnings.into_iter().map(flaw).collect()),
-        Err(errors) => Answer::Checked(flaws(errors)),
+    let errors = errors_in_other_parts(text);
+    if !errors.is_empty() {
+        return Answer::Checked(flaws(errors));
     }
+    let mut warnings = scenario.warnings.clone();
+    // These do not stop the author from playing the scenario, because the run shows best why a line fails.
+    let mut found = Vec::new();
+    if is_short(&scenario) {
+        found = Failings::of(&scenario, &play_in_its_edition(&scenario)).flaws;
+        let review = review(&scenario);
+        let is_new = |failure: &Warning| found.iter().all(|flaw| flaw.what != failure.what);
+        let failures = review.failures.into_iter().filter(is_new);
+        warnings.extend(review.warnings.into_iter().chain(failures).chain(needs_no_action(&scenario)));
+    }
+    let lines = typed::lines(text);
+    found.extend(warnings.into_iter().map(|warning| flaw_of_warning(warning, &lines)));
+    if found.is_empty() { Answer::Checked(found) } else { Answer::Warned(found) }
+}
+
+/// A warning at its wrong words, or else at the beginning of its line.
+fn flaw_of_warning(Warning { line, what, words }: Warning, lines: &[&str]) -> Flaw {
+    let mut flaw = flaw_at(line, t!("warning: {what}", what));
+    if let Some(words) = words
+        && let Some((before, _)) = lines.get(line - 1).and_then(|text| text.split_once(&words))
+    {
+        flaw.column += before.chars().count() as u32;
+        flaw.width = words.chars().count() as u32;
+    }
+    flaw
+}
+
+const fn flaw_at(line: usize, what: String) -> Flaw {
+    Flaw { line: line as u32, column: 1, width: 1, what }
 }
 
 /// Whether the scenario can be played while its author types.
@@ -129,34 +148,53 @@ fn is_short(scenario: &Scenario) -> bool {
     const LOOKS_MAX: u32 = 100;
     thread_local!(static LOOKS: Cell<u32> = const { Cell::new(0) });
     LOOKS.set(0);
-    let mut player = Player::new(scenario).stopped_by(|| LOOKS.replace(LOOKS.get() + 1) > LOOKS_MAX);
+    let mut whole = scenario.clone();
+    whole.steps.extend(scenario.task.iter().flat_map(|task| task.solution.iter().cloned()));
+    let mut player = Player::new(&whole).stopped_by(|| LOOKS.replace(LOOKS.get() + 1) > LOOKS_MAX);
     while LOOKS.get() <= LOOKS_MAX && player.step() {}
     LOOKS.get() <= LOOKS_MAX
 }
 
-fn tell(text: &str, edition: Edition) -> Answer {
-    let scenario = match parse_as_of(text, edition) {
+fn tell(text: &str, recorded: Option<Edition>) -> Answer {
+    let scenario = match recorded.map_or_else(|| parse(text), |edition| parse_as_of(text, edition)) {
         Ok(scenario) => scenario,
         Err(errors) => return Answer::Checked(flaws(errors)),
     };
     let report = play_in_its_edition(&scenario);
-    let failing = |told: &Told| {
-        Some(Flaw { line: told.line as u32, column: 1, width: 1, what: told.failure()?.to_owned() })
-    };
-    let mut failings: Vec<Flaw> = report.told.iter().filter_map(failing).collect();
-    failings.extend(wrong_solution(&scenario));
+    let Failings { flaws: failings, passes_in } = Failings::of(&scenario, &report);
     let is_experiment = scenario.is_experiment();
     let fell_back = report.run.setup.edition != scenario.setup.edition;
     Answer::Played(PlayedScenario {
-        text: if is_experiment { scenario.text.clone() } else { text.to_owned() },
+        text: if is_experiment { with_edition(&scenario.text, Edition::LATEST) } else { text.to_owned() },
         failings,
         edition_note: if fell_back { edition_note(&scenario, &report) } else { None },
         is_experiment,
+        passes_in,
         script: script(report),
         title: scenario.title,
         about: scenario.about,
         learned: scenario.learned,
     })
+}
+
+/// What goes wrong when a scenario and the solution of its task are played.
+struct Failings {
+    flaws: Vec<Flaw>,
+    passes_in: Option<Edition>,
+}
+
+impl Failings {
+    fn of(scenario: &Scenario, report: &recraft_scenario::Report) -> Self {
+        let failing = |told: &Told| Some(flaw_at(told.line, told.failure()?.to_owned()));
+        let mut flaws: Vec<Flaw> = report.told.iter().filter_map(failing).collect();
+        let mut passes_in = report.passes_in;
+        if let Some(wrong) = wrong_solution(scenario) {
+            flaws.push(wrong);
+            passes_in = earlier_edition_of_solution(scenario);
+        }
+        flaws.extend(passes_in.map(|edition| flaw_at(1, edition_advice(edition))));
+        Self { flaws, passes_in }
+    }
 }
 
 /// What is wrong with the author's solution of a task, at the beginning of its line.
@@ -170,7 +208,7 @@ fn wrong_solution(scenario: &Scenario) -> Option<Flaw> {
         }
         Ok(_) => return None,
     };
-    Some(Flaw { line: line as u32, column: 1, width: 1, what })
+    Some(flaw_at(line, what))
 }
 
 pub(crate) fn flaws(errors: Vec<ScenarioError>) -> Vec<Flaw> {
@@ -211,7 +249,7 @@ mod tests {
                         until c1 has a leader\nlet first be the leader of c1\ncrash first\nafter 50ms\nexpect first leads\n";
 
     fn tale_of(text: &str) -> PlayedScenario {
-        match ask(&Request::Play { text: text.to_owned(), edition: Edition::LATEST }, 0.0).pop() {
+        match ask(&Request::Play { text: text.to_owned(), edition: None }, 0.0).pop() {
             Some(Answer::Played(played)) => played,
             other => panic!("{other:?}"),
         }
@@ -237,12 +275,30 @@ mod tests {
         let [Answer::Checked(flaws)] = &checked[..] else { panic!("{checked:?}") };
         assert_eq!((flaws[0].line, flaws[0].column, flaws[0].width), (9, 1, 5));
         assert!(flaws[0].what.contains("did you mean `crash`?"), "{}", flaws[0].what);
-        assert_eq!(
-            ask(&Request::Play { text, edition: Edition::LATEST }, 0.0),
-            checked,
-            "it is not told either"
-        );
-        assert_eq!(ask(&Request::Check { text: TEXT.to_owned() }, 0.0), [Answer::Checked(Vec::new())]);
+        assert_eq!(ask(&Request::Play { text, edition: None }, 0.0), checked, "it is not told either");
+        let text = TEXT.replace("expect first leads", "expect first is down");
+        assert_eq!(ask(&Request::Check { text }, 0.0), [Answer::Checked(Vec::new())]);
+    }
+
+    #[test]
+    fn a_check_finds_a_line_that_fails_and_points_at_the_wrong_words() {
+        let found = |lines: &str| match ask(
+            &Request::Check { text: format!("recraft scenario 1\nnodes 5\n{lines}") },
+            0.0,
+        )
+        .pop()
+        {
+            Some(Answer::Warned(flaws) | Answer::Checked(flaws)) => {
+                flaws.iter().map(|flaw| (flaw.line, flaw.column, flaw.width)).collect::<Vec<_>>()
+            }
+            other => panic!("{other:?}"),
+        };
+        assert_eq!(found("crash n9"), [(3, 1, 1)]);
+        assert_eq!(found("say “Él es {bos}.”"), [(3, 12, 5)]);
+        assert_eq!(found("show only what is named\nsay \"See [it](nowhere).\""), [(4, 14, 9)]);
+        assert_eq!(found("one of\ncrsh n1\nor\ncrsh n2\nend").len(), 1);
+        assert_eq!(found("one of\ncrsh n1\nor\ncrash n2\nend"), [(4, 1, 4)]);
+        assert_eq!(found("one of\ncrash n1\nor\ncrsh n2\nend"), [(6, 1, 4)]);
     }
 
     #[test]

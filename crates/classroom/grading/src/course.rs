@@ -7,7 +7,7 @@ use recraft_lesson::BeatText;
 use recraft_protocol::edition::Edition;
 use recraft_scenario::chapters::present_name;
 use recraft_scenario::lesson::script;
-use recraft_scenario::model::{Instruction, Scenario};
+use recraft_scenario::model::{EditionSource, Instruction, Scenario};
 use recraft_scenario::task::Judge;
 use recraft_scenario::{parse, play_in_its_edition};
 use recraft_share::hand_in::{Answer, SubmittedRun};
@@ -81,6 +81,8 @@ impl Assignment {
         if scenario.task.is_none() && !asks {
             return Ok(None);
         }
+        // The work is done already, so it must count even if its task begins only in an earlier edition.
+        let scenario = &scenario.clone().as_of(scenario.setup.edition);
         let judge = scenario.task.is_some().then(|| Judge::new(scenario)).transpose()?;
         let title = scenario.title.clone().filter(|title| !title.trim().is_empty());
         let lesson = asks.then(|| Box::new(Lesson::new(scenario)));
@@ -226,7 +228,12 @@ impl Lesson {
 
 impl AnswerKey {
     fn of(scenario: &Scenario, edition: Edition) -> Self {
-        let report = play_in_its_edition(&scenario.clone().as_of(edition));
+        let mut scenario = scenario.clone();
+        if edition < scenario.setup.edition {
+            // If the teacher's file names an edition, it was saved after the students got their link.
+            scenario.edition_source = EditionSource::Recorded;
+        }
+        let report = play_in_its_edition(&scenario.as_of(edition));
         let mut right = Vec::new();
         let mut asked = Vec::<LessonQuestion>::new();
         for beat in script(report).beats {

@@ -7,7 +7,10 @@ use recraft_protocol::edition::Edition;
 use recraft_scenario::library::{Entry, course, library, line_runs};
 use recraft_scenario::model::Scenario;
 use recraft_scenario::player::Telling;
-use recraft_scenario::{Report, lesson, most_similar, parse, play_in_its_edition};
+use recraft_scenario::task::without_solution;
+use recraft_scenario::{
+    Report, edition_advice, lesson, most_similar, parse, play_in_its_edition, with_edition,
+};
 use recraft_scene::scene::Scene;
 use recraft_share::scenario::ScenarioLink;
 use recraft_share::{BODY_MAX, Shared, TEXT_MAX, text};
@@ -74,7 +77,7 @@ pub fn with_figures(
     if errors.is_empty() { Ok(out) } else { Err(errors) }
 }
 
-/// The same, but a wrong block stays text. Returns the new text and the errors.
+/// The same, but a wrong block stays text, without the solution of a task. Returns the new text and the errors.
 pub fn with_right_figures(
     text: &str,
     mut figure: impl FnMut(&Block<'_>, &Passed<'_>) -> Result<String, String>,
@@ -89,18 +92,27 @@ pub fn with_right_figures(
                 Ok(told) => match figure(&block, &told) {
                     Ok(figure) => out.push_str(&block.replaced_by(&figure)),
                     Err(why) => {
-                        out.push_str(block.whole);
+                        out.push_str(&as_code(&block));
                         errors.push(format!("{}:1: {why}", block.line));
                     }
                 },
                 Err(wrong) => {
-                    out.push_str(block.whole);
+                    out.push_str(&as_code(&block));
                     errors.extend(wrong);
                 }
             },
         }
     }
     (out, errors)
+}
+
+/// A block that has not become a figure.
+fn as_code(block: &Block<'_>) -> String {
+    let public = without_solution(&block.text);
+    if public == block.text || Options::read(&block.options).is_ok_and(|options| options.is_text) {
+        return block.whole.to_owned();
+    }
+    block.replaced_by(&format!("```recraft {}\n{public}```\n", block.options))
 }
 
 /// Reads and runs a block.
@@ -123,6 +135,7 @@ fn told<'a>(block: &'a Block<'_>) -> Result<Passed<'a>, Vec<String>> {
             .unforeseen()
             .map(|violation| format!("{}:1: in this run, {} is violated", block.line, violation.property)),
     );
+    failures.extend(report.passes_in.map(|edition| format!("{}:1: {}", block.line, edition_advice(edition))));
     if !failures.is_empty() {
         return Err(failures);
     }
@@ -174,11 +187,14 @@ pub fn fragment(scenario: &str, report: &Report, at: Moment) -> Result<String, S
     let Moment { at_us, given } = at;
     let given = report.run.commands.iter().take(given).filter(|timed| timed.at_us <= at_us).count();
     let shown = Moment { at_us, given };
-    if let Some(task) = parse(scenario).ok().filter(|scenario| scenario.task.is_some()) {
-        return Ok(fragment_with_text(&packed(task.without_solution().into()), report, shown));
+    let mut scenario = without_solution(scenario);
+    if report.passes_in.is_some() {
+        // Without this line, the link would open in the edition in which the scenario passes.
+        scenario = with_edition(&scenario, report.run.setup.edition);
     }
+    let has_task = parse(&scenario).is_ok_and(|scenario| scenario.task.is_some());
     let tells = report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
-    if tells || report.measured.is_some() {
+    if has_task || tells || report.measured.is_some() {
         return Ok(fragment_with_text(&packed(scenario.into()), report, shown));
     }
     let shared = Shared::new(report.run.clone(), shown, &report.run.world_at(at));
@@ -214,7 +230,7 @@ fn fragment_with_text(code: &str, report: &Report, Moment { at_us, given }: Mome
     let is_plain =
         report.run.commands.get(moment_at(report, at_us).given).is_none_or(|next| next.at_us > at_us);
     let given = if is_plain { None } else { Some(given) };
-    // The report is only the first run of an experiment, which is never tried in an earlier edition as a whole.
+    // The report is only the first case of an experiment, which can name an edition of its own.
     let edition = if report.measured.is_some() { Edition::LATEST } else { report.run.setup.edition };
     ScenarioLink { code, edition, at_us: Some(at_us), given }.write()
 }

@@ -42,6 +42,7 @@ mod tests;
 use std::collections::BTreeMap;
 
 use recraft_scenario::library::Entry;
+use recraft_scenario::task::without_solution;
 use recraft_sim::hash::stable_hash;
 use serde::Serialize;
 
@@ -93,11 +94,15 @@ impl NoFilm {
     }
 }
 
-/// Draws a figure in the present language. `library` has the scenarios that it can name.
+/// Draws a figure in the present language. `library` has the scenarios that it can name. The solution of a task is left out.
 #[must_use]
 pub fn draw(request: &Request, library: &[Entry]) -> Figure {
+    let mut request = request.clone();
+    if let Some(code) = request.attributes.get_mut("code") {
+        *code = without_solution(code);
+    }
     let mut figure = Figure { attributes: request.attributes.clone(), ..Figure::default() };
-    match add_film(&mut figure, request, library) {
+    match add_film(&mut figure, &request, library) {
         Ok(()) => {}
         Err(NoFilm::Wrong(warnings)) => figure.warnings = warnings,
         Err(NoFilm::NeedsProgram(what)) => {

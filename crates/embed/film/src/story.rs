@@ -8,7 +8,7 @@ use recraft_lesson::{Beat, BeatText, Layout, Lesson, Press, with_node_names};
 use recraft_scenario::lesson::script;
 use recraft_scenario::library::Entry;
 use recraft_scenario::model::Scenario;
-use recraft_scenario::{Report, most_similar, parse, play_in_its_edition};
+use recraft_scenario::{Report, edition_advice, most_similar, parse, play_in_its_edition};
 use recraft_scene::view::{Sees, You};
 use serde::Serialize;
 
@@ -255,5 +255,10 @@ fn failures(report: &Report) -> Vec<Warning> {
             text: format!("in this run, {} is violated", violation.property),
         });
     }
+    warnings.extend(report.passes_in.map(|edition| Warning {
+        line: 0,
+        column: 1,
+        text: edition_advice(edition),
+    }));
     warnings
 }

@@ -143,3 +143,19 @@ fn a_wrong_value_of_an_option_gives_a_warning() {
     let (_, wrong) = figures.chapter(&BOOK.replace("size=small", "size=huge"), 0);
     assert!(wrong[0].starts_with("5:1: size cannot be “huge”"), "{wrong:?}");
 }
+
+/// The readers of code blocks in JavaScript and Python are tested with the same examples.
+#[test]
+fn no_figure_and_no_wrong_block_has_the_solution_of_a_task() {
+    let examples: Vec<Value> =
+        serde_json::from_str(include_str!("../../figure/tests/options/solutions.json")).unwrap();
+    for example in examples {
+        let [why, kept, secret] = ["why", "kept", "secret"].map(|name| example[name].as_str().unwrap());
+        let whole = format!("{kept}{secret}");
+        assert_eq!(recraft_scenario::task::without_solution(&whole).trim_end(), kept.trim_end(), "{why}");
+        let captioned = whole.replace("nodes 3", "nodes 3\nsay \"Look.\"");
+        let (page, _) = Figures { has_films: true, ..Figures::default() }
+            .chapter(&format!("```recraft\n{captioned}```\n"), 0);
+        assert!(page.contains(" is down") && !page.contains("SECRET"), "{why}: {page}");
+    }
+}

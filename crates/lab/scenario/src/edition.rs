@@ -1,18 +1,17 @@
 //! Scenarios that were written for an earlier [edition](recraft_protocol::edition) of the protocol.
 //!
-//! A correction of the protocol can change a run, so that a scenario no longer goes as it expects. If the scenario does
-//! not name its edition, the earlier ones are tried. This is only for people's files. [`play`](crate::play) never does
-//! it, so it cannot hide a fault from the tests.
+//! A correction of the protocol can change a run, so that a scenario no longer goes as it expects. Without the line `edition`,
+//! it then fails, because it may pass in an earlier edition only by luck. Its author learns which line would make it pass.
 //!
-//! A link or an answer records the edition in which it was made. Its scenario begins with that edition instead of the
-//! latest one: see [`Scenario::as_of`].
+//! A link or a hand-in cannot be corrected, and must open as it did for its sender. So it is played in the edition that it has
+//! recorded, or else in an earlier one in which it passes: see [`Scenario::as_of`].
 
 use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
 
 use crate::error::ScenarioError;
 use crate::grammar::parse;
-use crate::model::{Instruction, Scenario};
+use crate::model::{EditionSource, Instruction, Scenario};
 use crate::player::{Player, Report};
 use crate::typed;
 
@@ -20,7 +19,7 @@ impl Scenario {
     /// The same scenario, as if it named this edition.
     #[must_use]
     pub fn in_edition(&self, edition: Edition) -> Self {
-        let mut scenario = Self { names_edition: true, ..self.clone() };
+        let mut scenario = Self { edition_source: EditionSource::Line, ..self.clone() };
         scenario.setup.edition = edition;
         scenario.setup.settings = self.like_etcd.settings_in(edition, self.setup.settings);
         if let Some(data) = &self.data {
@@ -29,10 +28,13 @@ impl Scenario {
         scenario
     }
 
-    /// The same scenario, as if this edition were the latest one. An edition that it names stays.
+    /// The scenario of a link or a hand-in that has recorded this edition. An edition that it names stays.
     #[must_use]
-    pub fn as_of(self, latest: Edition) -> Self {
-        if self.names_edition { self } else { Self { names_edition: false, ..self.in_edition(latest) } }
+    pub fn as_of(self, recorded: Edition) -> Self {
+        if self.edition_source == EditionSource::Line {
+            return self;
+        }
+        Self { edition_source: EditionSource::Recorded, ..self.in_edition(recorded) }
     }
 }
 
@@ -41,9 +43,9 @@ impl Scenario {
 ///
 /// # Errors
 /// As [`parse`].
-pub fn parse_as_of(text: &str, latest: Edition) -> Result<Scenario, Vec<ScenarioError>> {
+pub fn parse_as_of(text: &str, recorded: Edition) -> Result<Scenario, Vec<ScenarioError>> {
     let scenario = parse(text)?;
-    if scenario.is_experiment() { parse(&with_edition(text, latest)) } else { Ok(scenario.as_of(latest)) }
+    if scenario.is_experiment() { parse(&with_edition(text, recorded)) } else { Ok(scenario.as_of(recorded)) }
 }
 
 /// The text with a line that names this edition, unless it has such a line for all its cases.
@@ -67,8 +69,8 @@ pub fn with_edition(text: &str, edition: Edition) -> String {
     lines.join("\n") + "\n"
 }
 
-/// Plays a scenario in the edition that it names, or else in the latest one in which it passes. If it passes in none, this
-/// is the report of the latest edition.
+/// Plays a scenario. If it fails and names no edition, the earlier ones are tried. For a link or a hand-in, the latest of them
+/// that passes counts. Any other scenario stays a failure, and [`Report::passes_in`] has that edition.
 #[must_use]
 pub fn play_in_its_edition(scenario: &Scenario) -> Report {
     play_in_its_edition_until(scenario, || false)
@@ -83,7 +85,7 @@ pub fn play_in_its_edition_until(scenario: &Scenario, stop: fn() -> bool) -> Rep
         player.finish()
     };
     let report = play(scenario);
-    if report.passed() || scenario.names_edition {
+    if report.passed() || scenario.edition_source == EditionSource::Line {
         return report;
     }
     // An unexpected violation of safety can be a fault of the protocol, which an earlier edition must not hide.
@@ -91,7 +93,20 @@ pub fn play_in_its_edition_until(scenario: &Scenario, stop: fn() -> bool) -> Rep
         return report;
     }
     let mut earlier = scenario.setup.edition.earlier().map(|edition| play(&scenario.in_edition(edition)));
-    earlier.find(|earlier| earlier.passed() && !stop()).unwrap_or(report)
+    match earlier.find(|earlier| earlier.passed() && !stop()) {
+        Some(passed) if scenario.edition_source == EditionSource::Recorded => passed,
+        Some(passed) => Report { passes_in: Some(passed.run.setup.edition), ..report },
+        None => report,
+    }
+}
+
+/// What the author of a failing scenario can do if it passes in this earlier edition.
+#[must_use]
+pub fn edition_advice(edition: Edition) -> String {
+    t!(
+        "this scenario passes in edition {edition} of the protocol. If it was written for that edition, add the line `edition {edition}`",
+        edition
+    )
 }
 
 /// Whether the scenario expects a violation, and a deliberate mistake or a changed rule explains it. Which further ones occur

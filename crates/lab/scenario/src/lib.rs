@@ -21,7 +21,7 @@
 //! - [`play`] plays a scenario, and reports whether its expectations were met. [`Player`](player::Player)
 //!   does the same step by step. The result is a [`Run`](recraft_sim::run::Run), a setup and timed commands.
 //!   You can replay it without the scenario.
-//! - [`play_in_its_edition`] also plays scenarios that were written for an earlier edition of the protocol.
+//! - [`play_in_its_edition`] also finds the earlier edition of the protocol for which a scenario was written.
 //! - [`write()`] turns any run into a scenario that gives the same run.
 //! - A scenario can end with a [`task`]: a goal and limits. Its [`Judge`](task::Judge) says whether a run solves it.
 //! - At a caption that begins with `your move`, the reader acts: see [`moves`].
@@ -75,11 +75,13 @@ pub mod write;
 pub use check::holds;
 pub use complete::{Completion, complete};
 pub use data::StartData;
-pub use edition::{edition_note, parse_as_of, play_in_its_edition, play_in_its_edition_until, with_edition};
+pub use edition::{
+    edition_advice, edition_note, parse_as_of, play_in_its_edition, play_in_its_edition_until, with_edition,
+};
 pub use error::{Problem, ScenarioError, most_similar};
 pub use expected::{Expected, TokenKind};
 pub use grammar::names::{kebab, kinds_of_messages};
-pub use grammar::{TEXT_MAX, VERSION, parse, whole_line};
+pub use grammar::{TEXT_MAX, VERSION, errors_in_other_parts, parse, whole_line};
 pub use lex::{time_of, unquoted};
 pub use like_etcd::LikeEtcd;
 pub use player::{Report, harm, play};

@@ -19,6 +19,7 @@ use recraft_sim::setup::Setup;
 use crate::lesson::{beats, minutes, script};
 use crate::model::Scenario;
 use crate::rulebook::{self, LineRun};
+use crate::task::without_solution;
 use crate::{parse, play, with_edition};
 
 /// The path of each scenario in the project, and its text in English. `build.rs` writes this list. It is for native
@@ -426,7 +427,7 @@ impl Entry {
     /// The text that people may see: without the solution of a task.
     #[must_use]
     pub fn text(&self) -> String {
-        self.scenario().without_solution()
+        without_solution(&self.scenario().text)
     }
 
     /// The title. Deliberate mistakes have the same one everywhere in the lab.

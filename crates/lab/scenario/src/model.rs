@@ -16,6 +16,6 @@ pub use facts::{Amount, ClientFact, ClusterFact, EntryContent, EntryOf, NodeFact
 pub use nodes::{Group, Names, NodeName, Pick, Pool, Who};
 pub(crate) use nodes::{IT, RIGHT, WRONG};
 pub use orders::{Handling, Link, Order, Place, Which};
-pub use scenario::{OBSERVED_MAX, Observed, Present, RealProgram, Scenario};
+pub use scenario::{EditionSource, OBSERVED_MAX, Observed, Present, RealProgram, Scenario};
 pub use steps::{Instruction, Quantity, Step};
 pub use telling::{Caption, ChallengeLines, Choice, FlashbackLines, Move, Question, Shown};

@@ -21,6 +21,7 @@ use recraft_i18n::t;
 use recraft_lesson::{
     self as lesson, Grouped, Layout, Link, Phrase, SymbolKind, VisibleSymbols, YourMove, read_links,
 };
+use recraft_protocol::edition::Edition;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{NodeId, NodeSet};
 use recraft_sim::command::{Command, CommandError, TimedCommand};
@@ -153,6 +154,9 @@ pub struct Report {
     /// The layout of the stage, unless a caption names another one.
     pub layout: Layout,
     pub marks: VisibleSymbols,
+    /// If the scenario fails and names no edition: the latest earlier one in which it passes.
+    /// Only [`play_in_its_edition`](crate::play_in_its_edition) looks for it.
+    pub passes_in: Option<Edition>,
 }
 
 impl Report {
@@ -300,6 +304,7 @@ impl<'a> Player<'a> {
                 VisibleSymbols::All
             },
             measured: None,
+            passes_in: None,
         }
     }
 

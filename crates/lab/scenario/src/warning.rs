@@ -16,6 +16,15 @@ pub struct Warning {
     /// Counted from 1.
     pub line: usize,
     pub what: String,
+    /// The wrong words, as the line has them. `None` if the warning is about the whole line.
+    pub words: Option<String>,
+}
+
+impl Warning {
+    #[must_use]
+    pub const fn new(line: usize, what: String) -> Self {
+        Self { line, what, words: None }
+    }
 }
 
 /// The names in braces that no earlier line gives. Readers would see them as they are.
@@ -33,7 +42,7 @@ pub(crate) fn of_names(steps: &[Step]) -> Vec<Warning> {
         let texts = texts_of(instruction);
         for name in texts.into_iter().flat_map(|text| in_braces(text)).filter(|name| !given.contains(name)) {
             let what = t!("no line before this one gives the name `{name}`. Add `let {name} be …`", name);
-            let warning = Warning { line: *line, what };
+            let warning = Warning { line: *line, what, words: Some(format!("{{{name}}}")) };
             if !warnings.contains(&warning) {
                 warnings.push(warning);
             }
@@ -47,19 +56,21 @@ pub(crate) fn of_names(steps: &[Step]) -> Vec<Warning> {
 pub(crate) fn of_links(steps: &[Step]) -> Vec<Warning> {
     let mut warnings = Vec::new();
     for Step { line, instruction } in steps {
-        let mut warn = |what| warnings.push(Warning { line: *line, what });
+        let mut targets = texts_of(instruction).into_iter().flat_map(|text| link_targets(text));
+        let at_link = |target, what| Warning { line: *line, what, words: Some(format!("({target})")) };
         if let Instruction::Say(_) = instruction {
-            for target in texts_of(instruction).into_iter().flat_map(|text| link_targets(text)) {
+            for target in targets {
                 // A name in braces becomes a node only during the run.
                 if named_by_link(target).is_none() && in_braces(target).next().is_none() {
-                    warn(t!(
+                    let what = t!(
                         "the link to `{target}` names nothing on the stage. Write a target such as `n1`, `J`, `entry 2` or `votes`",
                         target
-                    ));
+                    );
+                    warnings.push(at_link(target, what));
                 }
             }
-        } else if texts_of(instruction).iter().any(|text| link_targets(text).next().is_some()) {
-            warn(t!("links work only in `say`. Remove the brackets").to_owned());
+        } else if let Some(target) = targets.next() {
+            warnings.push(at_link(target, t!("links work only in `say`. Remove the brackets").to_owned()));
         }
     }
     warnings
@@ -73,14 +84,13 @@ pub(crate) fn of_buttons(steps: &[Step]) -> Vec<Warning> {
         let Instruction::Say(caption) = instruction else { continue };
         // `repeat` makes several steps of one line.
         if seen_lines.insert(*line) {
-            let reasons = caption.see.iter().filter_map(why_it_opens_nothing);
-            warnings.extend(reasons.map(|what| Warning { line: *line, what }));
+            warnings.extend(caption.see.iter().filter_map(|link| of_button(link, *line)));
         }
     }
     warnings
 }
 
-fn why_it_opens_nothing(link: &Link) -> Option<String> {
+fn of_button(link: &Link, line: usize) -> Option<Warning> {
     let (name, can_open): (&str, fn(&Entry) -> bool) = match link {
         Link::Scenario(name) => (name, |entry| entry.shelf().is_some() || entry.line_run().is_some()),
         Link::SideRoad { name, .. } => (name, |entry| entry.shelf().is_some()),
@@ -108,7 +118,7 @@ fn why_it_opens_nothing(link: &Link) -> Option<String> {
         Some(meant) => t!("Did you mean `{meant}`?", meant),
         None => t!("Remove it, or choose one that the page offers.").to_owned(),
     };
-    Some(two_sentences(what, advice))
+    Some(Warning { line, what: two_sentences(what, advice), words: Some(name.into()) })
 }
 
 /// The texts that readers see.

@@ -102,6 +102,38 @@ test("copy takes everything, or only what figures need", () => {
   }
 });
 
+test("no command replaces a file of the user", () => {
+  write("site/index.html", "Mine");
+  assert.match(lab("copy", "site", "--force").stderr, /index\.html is not from the lab/);
+  assert.deepEqual(readdirSync("site"), ["index.html"]);
+  // With the script in it, the folder looks like an earlier copy.
+  assert.equal(lab("copy", "site", "--films", "--force").status, 0);
+  for (const options of [[], ["--figures"], ["--force"]]) assert.equal(lab("copy", "site", ...options).status, 2);
+  write("site/a.scenario", SCENARIO);
+  assert.equal(lab("film", "site/a.scenario", "--folder", "site").status, 0);
+  assert.equal(lab("film", "site/a.scenario", "--folder", "site/a.scenario").status, 2);
+  assert.equal(lab("copy", "site/a.scenario", "--force").status, 2);
+  assert.deepEqual([read("site/index.html"), read("site/a.scenario")], ["Mine", SCENARIO]);
+  assert.match(lab("copy", join(PACKAGE, "page"), "--figures").stderr, /the package's own lab/);
+
+  lab("copy", "lab", "--figures");
+  write("lab/index.html", "An earlier version");
+  assert.equal(lab("copy", "lab").status, 0);
+  assert.equal(read("lab/index.html"), read(join(PACKAGE, "page/index.html")));
+});
+
+test("film and hugo publish no solution of a task", () => {
+  const task = `${SCENARIO}task "Stop n1"\ngoal n1 is down\nsolution\ncrash n1 # SECRET\n`;
+  write("a.scenario", task);
+  write("hugo.toml", "");
+  write("content/a.md", block("", task));
+  lab("hugo");
+  const { stdout } = lab("film", "a.scenario");
+  const files = ["films", "assets/recraft"].flatMap((folder) => readdirSync(folder).map((name) => read(join(folder, name))));
+  assert.ok(stdout.includes("goal n1 is down") && files.some((text) => text.includes("goal n1 is down")));
+  for (const text of [stdout, ...files]) assert.doesNotMatch(text, /SECRET/);
+});
+
 test("a copy for films has no simulator, and hugo keeps it so", () => {
   write("hugo.toml", "");
   write("content/a.md", block("", "recraft scenario 1\nnodes 3\n") + block("", `${SCENARIO}ask "Who leads?" answer "No node."\n`));

@@ -1,6 +1,6 @@
 //! Writes the experiment for an outage.
 //!
-//! People publish this text. So it has no line of the log and no time of day, and only the line `names` names machines.
+//! People publish this text. So it has no line of the log and no time of day, and it names machines only on request.
 
 use std::sync::Arc;
 
@@ -115,7 +115,9 @@ fn cluster(text: &mut Text, plan: &Plan<'_>, members: &Members) {
     let size = size(plan.failover);
     let origin = if plan.failover.has_all_members { Origin::Log } else { Origin::Assumed };
     text.marked(origin, &format!("nodes {size}"));
-
+    if !plan.shows_names {
+        return;
+    }
     let names: Vec<Arc<str>> = members.0.iter().map(|node| plan.trace.name(*node).into()).collect();
     let mut taken: Vec<String> = Vec::new();
     let mut items = Vec::new();

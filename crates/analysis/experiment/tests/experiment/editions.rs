@@ -3,6 +3,7 @@
 use recraft_experiment::{Experiment, from_run};
 use recraft_protocol::edition::Edition;
 use recraft_scenario::library::Entry;
+use recraft_scenario::model::EditionSource;
 use recraft_scenario::{parse, parse_as_of, write};
 use recraft_sim::command::Command;
 
@@ -24,7 +25,8 @@ fn an_experiment_from_a_run_names_its_edition_and_leaves_out_the_answers_of_a_le
         assert!(!without_answers(&write(&run, 0)), "{}", level.name());
         let text = from_run(&run);
         assert!(
-            without_answers(&text) && parse(&text).is_ok_and(|scenario| scenario.names_edition),
+            without_answers(&text)
+                && parse(&text).is_ok_and(|scenario| scenario.edition_source == EditionSource::Line),
             "{text}"
         );
         run.commands

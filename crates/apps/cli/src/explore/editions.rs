@@ -6,8 +6,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use recraft_search::editions::{Comparison, Finding, Measure, Measured, Pair, findings};
 
-use crate::files::{print, save};
+use crate::files::print;
 use crate::interrupt;
+use crate::output::{FileKind, save_in};
 use crate::verdict::Verdict;
 
 /// With fewer runs, even a large harm can stay hidden.
@@ -121,13 +122,12 @@ fn describe(comparison: &Comparison, finding: &Finding) -> String {
 
 /// Saves both runs of a pair as scenarios. Returns the lines with their names.
 fn save_example(comparison: &Comparison, nth: u64, folder: &Path) -> Result<String, String> {
-    std::fs::create_dir_all(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let mut text = String::new();
     for edition in [comparison.earlier, comparison.later] {
         let played = comparison.plan(nth).play(edition);
-        let file = folder.join(format!("{}-{nth}-edition-{edition}.scenario", comparison.seed));
-        save(&file, &recraft_scenario::write(&played.run, played.ended_us))?;
-        text += &format!("  saved as {}\n", file.display());
+        let name = format!("{}-{nth}-edition-{edition}.scenario", comparison.seed);
+        save_in(folder, &name, FileKind::Scenario, &recraft_scenario::write(&played.run, played.ended_us))?;
+        text += &format!("  saved as {}\n", folder.join(name).display());
     }
     Ok(text)
 }

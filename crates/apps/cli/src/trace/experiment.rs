@@ -28,6 +28,9 @@ pub(super) struct Options {
     /// The heartbeat, and the shortest and longest election timeout, if the log does not show them: 100ms,1s,2s
     #[arg(long, requires = "experiment", value_name = "TIMES", value_parser = timers)]
     timers: Option<Timers>,
+    /// Give the nodes the names of your servers. Then links and charts of the experiment contain them, too
+    #[arg(long, requires = "experiment")]
+    names: bool,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
@@ -78,7 +81,8 @@ pub(super) fn text(analysis: &Analysis<'_>, options: &Options) -> Result<String,
         FaultName::Freeze => Fault::Freeze,
         FaultName::CutOff => Fault::CutOff,
     });
-    from_log(trace, &all, place, Answers { timers: options.timers, fault }).map_err(|refusal| match refusal {
+    let answers = Answers { timers: options.timers, fault, shows_names: options.names };
+    from_log(trace, &all, place, answers).map_err(|refusal| match refusal {
         Refusal::Unplayable(why) => why.words(),
         Refusal::BadTimers => format!("--timers: {}", rule_for_timers()),
         Refusal::Unanswered(open) => ask(open, trace.system),

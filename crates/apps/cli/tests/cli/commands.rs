@@ -381,3 +381,22 @@ fn history_says_how_it_reads_the_logs_and_how_to_change_that() {
         assert!(err(&output).contains(said), "{}", err(&output));
     }
 }
+
+#[test]
+fn check_reads_the_parts_that_the_seed_does_not_choose() {
+    let parts = |wrong: usize| {
+        let line = |number: usize| if number == wrong { "crsh n1" } else { "crash n1" };
+        format!(
+            "recraft scenario 1\nnodes 3\none of\n{}\nor\none of\n{}\nor\n{}\nend\nend\n",
+            line(4),
+            line(7),
+            line(9)
+        )
+    };
+    assert!(recraft(&["check", &file("parts", &parts(0))]).status.success());
+    for wrong in [4, 7, 9] {
+        let output = recraft(&["check", &file("parts", &parts(wrong))]);
+        assert_eq!(output.status.code(), Some(2));
+        assert!(err(&output).contains(&format!("line {wrong}, column 1")), "{}", err(&output));
+    }
+}

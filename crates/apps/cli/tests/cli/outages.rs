@@ -70,7 +70,7 @@ fn killed_leaders_are_usual_and_all_facts_name_their_origin() {
         ],
     );
     let names_machine = |line: &&str| (1..=5).any(|number| line.contains(&format!("m{number}")));
-    assert_eq!(text.lines().filter(names_machine).count(), 1);
+    assert_eq!(text.lines().filter(names_machine).count(), 0);
     let table = out(&recraft(&["what-if", &file("usual-kills", &text)]));
     assert_lines(
         &table,
@@ -251,4 +251,14 @@ Jan 02 10:00:15 one etcd[12]: a1 became leader at term 3
         let said = err(&recraft(&["trace", "--experiment", "--outage", time, &log]));
         assert!(said.contains("outage 1 of 1"), "{time}: {said}");
     }
+}
+
+#[test]
+fn an_experiment_names_the_servers_only_on_request() {
+    let logs = logs("etcd-3");
+    let named = experiment(&logs, "--names");
+    assert_lines(&named, &[r#"names n1 "m1", n2 "m2", n3 "m3"  # from the log"#]);
+    let text = experiment(&logs, "");
+    assert!(["m1", "m2", "m3", "names "].iter().all(|name| !text.contains(name)), "{text}");
+    assert_eq!(text.lines().count() + 1, named.lines().count());
 }

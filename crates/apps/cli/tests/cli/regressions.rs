@@ -129,7 +129,6 @@ fn the_faults_that_edition_3_corrects_are_still_in_edition_2() {
     }
 }
 
-/// `recraft check` would accept an earlier edition.
 #[test]
 #[ignore = "slow"]
 fn the_tasks_of_the_course_work_in_the_latest_edition() {
@@ -148,7 +147,11 @@ fn a_solution_that_needs_an_earlier_edition_is_reported() {
                task \"Lose it.\"\nallow drop\ngoal n3 has a snapshot\nsolution\n\
                drop install-snapshot\nuntil n3 has a snapshot within 200ms\n";
     let output = recraft(&["check", &crate::file("old-solution", old)]);
-    assert!(output.status.success() && err(&output).contains("only in edition 1"), "{}", err(&output));
+    assert!(
+        output.status.code() == Some(1) && err(&output).contains("add the line `edition 1`"),
+        "{}",
+        err(&output)
+    );
     let output =
         recraft(&["check", &crate::file("named-solution", &old.replace("nodes 3", "edition 1\nnodes 3"))]);
     assert!(output.status.success() && !err(&output).contains("edition"), "{}", err(&output));

@@ -7,9 +7,9 @@ use recraft_grading::{
 };
 use recraft_protocol::edition::Edition;
 use recraft_scenario::library::Entry;
-use recraft_scenario::parse;
 use recraft_scenario::practice::question;
 use recraft_scenario::practice::quiz::Quiz;
+use recraft_scenario::{parse, with_edition};
 use recraft_share::hand_in::{Answer, HandIn, Practised, Work};
 
 /// It has five questions in edition 3, and six in edition 4.
@@ -150,4 +150,20 @@ fn one_more_hand_in_changes_no_other_mark_without_a_question_or_a_warning() {
         }
     }
     assert!(asked > 0 && warned > 0 && same > 10 * warned, "{asked}, {warned}, {same}");
+}
+
+#[test]
+fn a_file_that_was_saved_after_an_update_marks_earlier_answers_in_their_own_edition() {
+    let list = ClassList::read(LIST).expect("a list");
+    let earlier = &hand_ins()[2];
+    let table = |text: &str| {
+        let level = Assignment::new(LEVEL, &parse(text).expect("a level")).expect("it begins");
+        let course = Course::from_iter(level);
+        let filling =
+            Filling { column: Some("Grade"), worth: Points { task: 1, answer: 1 }, thresholds: &[] };
+        gradebook(&course, &marks(&course, &list, &[(0, earlier)]), &list, filling)
+            .text
+            .expect("it has points")
+    };
+    assert_eq!(table(&with_edition(LEVEL_TEXT, Edition::LATEST)), table(LEVEL_TEXT));
 }

@@ -15,7 +15,8 @@ use crate::data::StartData;
 use crate::error::ScenarioError;
 use crate::like_etcd::LikeEtcd;
 use crate::model::{
-    Caption, Instruction, Move, NodeName, OBSERVED_MAX, Observed, Order, Present, RealProgram, Scenario, Step,
+    Caption, EditionSource, Instruction, Move, NodeName, OBSERVED_MAX, Observed, Order, Present, RealProgram,
+    Scenario, Step,
 };
 use crate::moves::CHALLENGES_MAX;
 use crate::warning::{self, Warning};
@@ -87,7 +88,7 @@ impl Book {
             after,
             learned,
             setup,
-            names_edition,
+            edition_source,
             shows_only_named,
             kept,
             layout,
@@ -109,7 +110,10 @@ impl Book {
             Statement::Learned(says) => learned.push(says),
             Statement::Seed(seed) => setup.seed = seed,
             Statement::Chance(chance) => setup.chance = chance,
-            Statement::Edition(edition) => (setup.edition, *names_edition) = (edition, true),
+            Statement::Edition(edition) => {
+                setup.edition = edition;
+                *edition_source = EditionSource::Line;
+            }
             Statement::ShowOnlyNamed => *shows_only_named = true,
             Statement::Show(kinds) => kept.extend(kinds),
             Statement::ShowLogs => *layout = Layout::Logs,
@@ -360,14 +364,14 @@ impl Book {
             "a part of this data is left out, because a log can start with at most {limit} entries",
             limit = STAGED_ENTRIES_MAX
         );
-        Some(Warning { line, what })
+        Some(Warning::new(line, what))
     }
 
     fn warnings(&self, of_data: Option<Warning>) -> Vec<Warning> {
         let at_its_line = |start::Objection { node, why: what, .. }| {
             let stages = &self.origins.stages;
             let line = stages.get(&node).or_else(|| stages.values().next());
-            Warning { line: line.copied().unwrap_or(1), what }
+            Warning::new(line.copied().unwrap_or(1), what)
         };
         let mut warnings: Vec<_> = start::impossible(&self.scenario.setup, !self.has_doubtful_logs)
             .into_iter()

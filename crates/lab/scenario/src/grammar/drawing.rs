@@ -1,6 +1,8 @@
 //! Lines with which the seed makes another run from the same text: it chooses among lines, mixes their order, lets nodes swap
 //! their names, and stretches terms.
 
+use std::collections::BTreeSet;
+
 use recraft_i18n::t;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{NodeId, NodeSet, Term};
@@ -61,9 +63,12 @@ pub(super) struct Chooser(Rng);
 
 impl Chooser {
     /// Takes the lines that the seed chooses, in their order. `None` if the text leaves nothing to its seed.
+    ///
+    /// With `checked`, a part with a line that is not in this set is preferred to the seed's choice.
     pub(super) fn choose(
         lines: &mut Vec<Numbered<'_>>,
         seed: Option<u64>,
+        checked: Option<&BTreeSet<usize>>,
     ) -> Result<Option<Self>, ScenarioError> {
         let may_draw = |(line, _): &Numbered<'_>| {
             let start = line.trim_start().get(..3).unwrap_or_default();
@@ -81,7 +86,7 @@ impl Chooser {
             _ => None,
         });
         let mut chance = Self(Rng::new(seed.or(written).unwrap_or(super::USUAL_SEED) ^ DRAWS));
-        *lines = chance.parts(&mut all.into_iter(), None, 0)?.concat();
+        *lines = chance.parts(&mut all.into_iter(), None, 0, checked)?.concat();
         Ok(Some(chance))
     }
 
@@ -91,6 +96,7 @@ impl Chooser {
         lines: &mut std::vec::IntoIter<(Numbered<'a>, Option<Statement>)>,
         opening: Option<(Numbered<'a>, &Drawing)>,
         depth: usize,
+        checked: Option<&BTreeSet<usize>>,
     ) -> Result<Vec<Vec<Numbered<'a>>>, ScenarioError> {
         let wrong = |(line, number): Numbered<'_>, what: String| Err(whole_line(number, line, what));
         let mut parts = Vec::new();
@@ -105,11 +111,15 @@ impl Chooser {
                     );
                 }
                 Some(Statement::Draw(Drawing::OneOf)) => {
-                    let mut inner = self.parts(lines, Some((line, &Drawing::Or)), depth + 1)?;
-                    part.extend(inner.swap_remove(self.0.below(inner.len() as u64) as usize));
+                    let mut inner = self.parts(lines, Some((line, &Drawing::Or)), depth + 1, checked)?;
+                    let drawn = self.0.below(inner.len() as u64) as usize;
+                    let unchecked = checked.and_then(|checked| {
+                        inner.iter().position(|part| part.iter().any(|(_, number)| !checked.contains(number)))
+                    });
+                    part.extend(inner.swap_remove(unchecked.unwrap_or(drawn)));
                 }
                 Some(Statement::Draw(Drawing::AnyOrder)) => {
-                    let mut inner = self.parts(lines, Some((line, &Drawing::And)), depth + 1)?;
+                    let mut inner = self.parts(lines, Some((line, &Drawing::And)), depth + 1, checked)?;
                     self.0.shuffle(&mut inner);
                     part.extend(inner.concat());
                 }

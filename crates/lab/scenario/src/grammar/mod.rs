@@ -19,6 +19,7 @@ mod task;
 mod telling;
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
@@ -27,6 +28,7 @@ use recraft_protocol::types::{ClusterId, NodeId, Term};
 use recraft_sim::baseline::ManagerSetup;
 use recraft_sim::chance::Chance;
 use recraft_sim::codec::LASTS_US_MAX;
+use recraft_sim::order::Order as _;
 use recraft_sim::setup::ClusterSetup;
 use recraft_sim::stage::DATA_MAX;
 use recraft_sim::stage::{NodeStage, StagedEntry};
@@ -88,8 +90,39 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
     })
 }
 
+/// The errors that other seeds would meet in a text that [`parse`] accepts, because they choose other parts of `one of`.
+#[must_use]
+pub fn errors_in_other_parts(text: &str) -> Vec<ScenarioError> {
+    let Ok(outline) = Outline::of(text) else { return Vec::new() };
+    let mut errors = Vec::new();
+    for combination in 0..outline.count() {
+        let text = outline.text(combination);
+        let mut checked = BTreeSet::new();
+        while errors.len() < ERRORS_MAX {
+            let before = checked.len();
+            let read = parse_chosen(&text, None, Some(&mut checked));
+            if checked.len() == before {
+                break;
+            }
+            errors.extend(read.err().unwrap_or_default());
+        }
+    }
+    errors.order_by_key(|error| error.line);
+    errors.dedup_by_key(|error| error.line);
+    errors
+}
+
 /// Reads a scenario without `vary`. `seed` replaces the one in the text.
 pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec<ScenarioError>> {
+    parse_chosen(text, seed, None)
+}
+
+/// With `checked`, this prefers the parts of `one of` whose line numbers are not in the set yet, and adds them to it.
+fn parse_chosen(
+    text: &str,
+    seed: Option<u64>,
+    checked: Option<&mut BTreeSet<usize>>,
+) -> Result<Scenario, Vec<ScenarioError>> {
     let notes = Notes::default();
     let lines = typed::lines(text);
     let mut plain: Vec<Cow<'_, str>> = lines.iter().map(|&line| line.into()).collect();
@@ -108,7 +141,10 @@ pub(crate) fn parse_plain(text: &str, seed: Option<u64>) -> Result<Scenario, Vec
     plain[number - 1] = header;
     let mut book = Book::new();
     let mut numbered: Vec<(&str, usize)> = numbered.map(|(line, number)| (*line, number)).collect();
-    book.chooser = Chooser::choose(&mut numbered, seed).map_err(|error| vec![error])?;
+    book.chooser = Chooser::choose(&mut numbered, seed, checked.as_deref()).map_err(|error| vec![error])?;
+    if let Some(checked) = checked {
+        checked.extend(numbered.iter().map(|(_, number)| *number));
+    }
     let mut next = 0;
     let mut repeats = Vec::new();
     let mut repeated = 0;

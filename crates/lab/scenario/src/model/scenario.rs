@@ -22,9 +22,7 @@ pub struct Scenario {
     /// What students know after the scenario, with one sentence in each string.
     pub learned: Vec<String>,
     pub setup: Setup,
-    /// Whether the edition in the setup comes from a line of the scenario. If not, it is the latest one, or that of
-    /// [a link or an answer](Self::as_of).
-    pub names_edition: bool,
+    pub edition_source: EditionSource,
     /// The line `data`, if there is one. The setup has its entries already.
     pub data: Option<StartData>,
     /// What `set like etcd` has added to the settings of the setup.
@@ -67,7 +65,7 @@ impl Scenario {
             after: None,
             learned: Vec::new(),
             setup: Setup::one_cluster(1, crate::grammar::USUAL_SEED),
-            names_edition: false,
+            edition_source: EditionSource::Latest,
             data: None,
             like_etcd: LikeEtcd::default(),
             shows_only_named: false,
@@ -104,15 +102,17 @@ impl Scenario {
     pub fn with_seed(&self, seed: u64) -> Option<Self> {
         crate::grammar::parse_plain(&self.text, Some(seed)).ok()
     }
+}
 
-    /// The text that people may see who solve the task: everything before the line `solution`.
-    #[must_use]
-    pub fn without_solution(&self) -> String {
-        let solution = self.task.as_ref().and_then(|task| task.solution_line);
-        let lines = self.text.split_inclusive('\n').take(solution.map_or(usize::MAX, |line| line - 1));
-        let text: String = lines.collect();
-        if solution.is_some() { text.trim_end().to_owned() + "\n" } else { text }
-    }
+/// Where the edition in the setup of a scenario comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EditionSource {
+    /// The scenario names none.
+    Latest,
+    /// Its line `edition`.
+    Line,
+    /// A link or a hand-in: see [`Scenario::as_of`].
+    Recorded,
 }
 
 /// The most times in the lines `also observed`.

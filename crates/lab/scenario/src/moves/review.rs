@@ -33,7 +33,7 @@ pub fn review(scenario: &Scenario) -> Review {
         if let Some(why) = told.failure()
             && lines_of_flashbacks.contains(&told.line)
         {
-            review.failures.push(Warning { line: told.line, what: why.to_owned() });
+            review.failures.push(Warning::new(told.line, why.to_owned()));
         }
         if matches!(&told.what, Telling::Said { your_move: Some(YourMove::Guided(presses)), .. } if presses.is_empty())
         {
@@ -59,7 +59,7 @@ pub fn review(scenario: &Scenario) -> Review {
 impl Review {
     /// `repeat` makes several moves of one line.
     fn warn(&mut self, line: usize, what: String) {
-        let warning = Warning { line, what };
+        let warning = Warning::new(line, what);
         if !self.warnings.contains(&warning) {
             self.warnings.push(warning);
         }
@@ -117,7 +117,7 @@ impl Review {
             self.warn(task.line, what.into());
         }
         if let (Some(line), Err(why)) = (task.solution_line, toy.solution()) {
-            self.failures.push(Warning { line, what: t!("the solution cannot be played: {why}", why) });
+            self.failures.push(Warning::new(line, t!("the solution cannot be played: {why}", why)));
         }
     }
 
@@ -130,7 +130,7 @@ impl Review {
             return self.warn(task.line, t!("this challenge has no solution, so it has no “Show me”").into());
         };
         if let Some(what) = why_solution_fails(challenge) {
-            self.failures.push(Warning { line, what });
+            self.failures.push(Warning::new(line, what));
         }
     }
 }

@@ -209,7 +209,7 @@ impl Outline {
     }
 
     /// The text of this combination, without blocks. Each word keeps its line and its column.
-    fn text(&self, combination: usize) -> String {
+    pub(crate) fn text(&self, combination: usize) -> String {
         let plain = |(line, start): (&String, Option<usize>)| match start {
             Some(from) => " ".repeat(line[..from].chars().count()) + &line[from..],
             None => String::new(),

@@ -13,7 +13,7 @@ use recraft_sim::world::World;
 
 use super::{ActionKind, Fault, Goal, Missing, Task, Verdict};
 use crate::check::check_goal;
-use crate::model::{Names, Scenario};
+use crate::model::{EditionSource, Names, Scenario};
 use crate::player::{Report, Start, Told};
 use crate::warning::Warning;
 use crate::{play, play_in_its_edition, write};
@@ -346,7 +346,7 @@ pub fn needs_no_action(scenario: &Scenario) -> Option<Warning> {
     } else {
         return None;
     };
-    Some(Warning { line, what: what.to_owned() })
+    Some(Warning::new(line, what.to_owned()))
 }
 
 /// The first step that failed, with its line.
@@ -354,28 +354,26 @@ fn failure(report: &Report) -> Option<(usize, String)> {
     report.told.iter().find_map(|told: &Told| Some((told.line, told.failure()?.to_owned())))
 }
 
-/// Plays the solution of a task, and judges it. `None` if the task has no solution. If the solution fails and the scenario
-/// names no edition of the protocol, the latest edition in which it works counts. The report's setup names it.
+/// If the solution of a task fails and the scenario names no edition: the latest earlier one in which it works.
+#[must_use]
+pub fn earlier_edition_of_solution(scenario: &Scenario) -> Option<Edition> {
+    if scenario.edition_source == EditionSource::Line {
+        return None;
+    }
+    let works_in = |edition: &Edition| matches!(solve(&scenario.in_edition(*edition)), Ok(Some((_, verdict))) if verdict.is_solved());
+    scenario.setup.edition.earlier().find(works_in)
+}
+
+/// Plays the solution of a task, and judges it. `None` if the task has no solution.
 ///
 /// # Errors
 /// If the start does not go as the scenario expects, or a step of the solution fails. The text says where and why.
 pub fn solve(scenario: &Scenario) -> Result<Option<(Report, Verdict)>, String> {
-    let solve_in = |edition| solve_once(&scenario.in_edition(edition));
-    let first = solve_in(scenario.setup.edition);
-    let is_solved =
-        |solved: &Result<_, _>| matches!(solved, Ok(Some((_, verdict))) if Verdict::is_solved(verdict));
-    if scenario.names_edition || is_solved(&first) || matches!(first, Ok(None)) {
-        return first;
-    }
-    scenario.setup.edition.earlier().map(solve_in).find(is_solved).unwrap_or(first)
-}
-
-fn solve_once(scenario: &Scenario) -> Result<Option<(Report, Verdict)>, String> {
     let judge = Judge::new(scenario)?;
     if judge.task().solution_line.is_none() {
         return Ok(None);
     }
-    let mut whole = scenario.clone();
+    let mut whole = scenario.in_edition(judge.start.setup.edition);
     whole.steps.extend(judge.task().solution.iter().cloned());
     let report = play(&whole);
     if let Some((line, why)) = failure(&report) {

@@ -50,15 +50,17 @@
 //! - [`Verdict::reached`] has the time of each goal that was reached. The goals are reached one after the other.
 //! - [`Verdict::faults`] are the limits that the run did not keep. Its sentences, and the verdict's own, are for
 //!   readers.
-//! - [`Scenario::without_solution`](crate::model::Scenario::without_solution) is the text that students may see, for
+//! - [`without_solution`] is the text that students may see, for
 //!   links and for the editor.
 
 mod action;
 mod judge;
+mod solution;
 mod verdict;
 
 pub use action::ActionKind;
-pub use judge::{GRACE_US, Judge, needs_no_action, solve};
+pub use judge::{GRACE_US, Judge, earlier_edition_of_solution, needs_no_action, solve};
+pub use solution::without_solution;
 pub use verdict::{Fault, Missing, Verdict};
 
 use crate::model::{Condition, Step};

@@ -3,7 +3,7 @@
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
 use recraft_scenario::library::{CHAPTER_QUIZZES, Entry, PRACTICE, SCENARIOS};
-use recraft_scenario::model::Scenario;
+use recraft_scenario::model::{EditionSource, Scenario};
 use recraft_scenario::task::{Judge, solve};
 use recraft_scenario::{edition_note, parse, play, play_in_its_edition, with_edition, write};
 use recraft_sim::codec::{read_run, write_run};
@@ -26,10 +26,17 @@ fn scenario(parts: &[&str]) -> Scenario {
 }
 
 #[test]
-fn a_scenario_without_an_edition_gets_the_latest_one_in_which_it_passes() {
+fn a_file_without_an_edition_fails_but_a_link_gets_the_latest_edition_in_which_it_passes() {
     for (steps, edition) in [(REPEATS, Edition::FIRST), (LOSES_ANSWER, Edition::PROGRESS)] {
         let scenario = scenario(&[SNAPSHOT, steps]);
         assert!(!play(&scenario).passed(), "`play` tries no other edition");
+        let report = play_in_its_edition(&scenario);
+        assert_eq!(
+            (report.passed(), report.run.setup.edition, report.passes_in),
+            (false, Edition::LATEST, Some(edition))
+        );
+
+        let scenario = scenario.as_of(Edition::LATEST);
         let report = play_in_its_edition(&scenario);
         assert_eq!((report.passed(), report.run.setup.edition), (true, edition));
         assert!(report.world.settings().mistakes.is_empty());
@@ -49,6 +56,7 @@ fn the_latest_edition_stays_if_it_passes_or_is_named_or_no_other_helps() {
         let scenario = scenario(&parts);
         let report = play_in_its_edition(&scenario);
         assert_eq!((report.run.setup.edition, edition_note(&scenario, &report)), (Edition::LATEST, None));
+        assert_eq!(report.passes_in, None);
     }
     let errors = parse("recraft scenario 1\nedition 99\nnodes 3").expect_err("there is no such edition");
     assert!(errors[0].to_string().contains("editions 1 to"), "{}", errors[0]);
@@ -80,7 +88,7 @@ fn work_from_before_a_correction_still_solves_its_task() {
 #[test]
 fn the_library_needs_no_earlier_edition() {
     for (path, text) in SCENARIOS.iter().chain(PRACTICE).chain(CHAPTER_QUIZZES) {
-        assert!(!parse(text).expect("it can be read").names_edition, "{path}");
+        assert_eq!(parse(text).expect("it can be read").edition_source, EditionSource::Latest, "{path}");
     }
     for (path, text) in SCENARIOS.iter().filter(|(path, _)| path.starts_with("tasks/")) {
         let mut whole = parse(text).expect("it can be read");
@@ -129,7 +137,7 @@ load 5 clients, pausing 20.255ms
 at 1.781929s merge c2 with c1
 at 3.271598s expect violation nothing-lost"]);
     assert!(play(&scenario).unforeseen().next().is_some());
-    let report = play_in_its_edition(&scenario);
+    let report = play_in_its_edition(&scenario.as_of(Edition::LATEST));
     assert_eq!((report.passed(), report.run.setup.edition), (true, Edition::RECOVERY));
 }
 
@@ -143,7 +151,8 @@ at 600ms partition n3
 at 1.154822s n2 times out
 at 1.403729s"]);
     assert!(play(&scenario.in_edition(Edition::RECOVERY)).passed());
-    let report = play_in_its_edition(&scenario);
+    assert_eq!(play_in_its_edition(&scenario).passes_in, None);
+    let report = play_in_its_edition(&scenario.as_of(Edition::LATEST));
     assert_eq!((report.unforeseen().count() > 0, report.run.setup.edition), (true, Edition::LATEST));
 }
 

@@ -69,7 +69,7 @@ fn a_task_has_limits_goals_hints_and_a_solution() {
         (1, 2),
         "the solution is not played with the start"
     );
-    let text = scenario.without_solution();
+    let text = recraft_scenario::task::without_solution(&scenario.text);
     assert!(text.ends_with("can be down.\"\n"), "{text}");
     let shown = parse(&text).expect("a task without its solution").task.expect("a task");
     assert_eq!((shown.solution_line, shown.goals), (None, task.goals.clone()));

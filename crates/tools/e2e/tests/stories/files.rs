@@ -138,8 +138,23 @@ fn a_video_is_saved_if_the_browser_can_record_it() {
             return Ok(());
         }
         let video = saved_after(page, before, "the recording")?;
-        assert!(video.name.ends_with(".webm") && video.kind == "video/webm", "{} {}", video.name, video.kind);
-        assert_eq!(video.bytes[..4], [0x1a, 0x45, 0xdf, 0xa3], "it is a Matroska file");
+        if page.script("return MediaRecorder.isTypeSupported('video/mp4;codecs=avc1');")? {
+            assert!(
+                video.name.ends_with(".mp4") && video.kind == "video/mp4",
+                "{} {}",
+                video.name,
+                video.kind
+            );
+            assert_eq!(&video.bytes[4..8], b"ftyp", "it is an MP4 file");
+        } else {
+            assert!(
+                video.name.ends_with(".webm") && video.kind == "video/webm",
+                "{} {}",
+                video.name,
+                video.kind
+            );
+            assert_eq!(video.bytes[..4], [0x1a, 0x45, 0xdf, 0xa3], "it is a Matroska file");
+        }
         page.wait_until("the moment before", || Ok(now_us(page)? == now))?;
 
         // This recording would take 100 seconds.
@@ -171,6 +186,21 @@ fn a_run_is_saved_as_a_scenario_and_opened_again() {
         page.find("#outline-n3")?;
         assert_eq!(now_us(page)?, 0, "it starts at its beginning");
         assert!(page.all("#share-said")?.is_empty(), "the sheet is closed");
+        Ok(())
+    });
+}
+
+#[test]
+fn a_saved_scenario_names_its_edition_even_if_its_author_has_not() {
+    in_each_browser(|page| {
+        page.open("preset=five&seed=1")?;
+        page.script::<()>(KEEP_SAVED_FILES)?;
+        let own = "recraft scenario 1\nnodes 3\nsay \"Mine.\"\n";
+        choose_file(page, &file(&format!("own-{}.scenario", page.browser()), own))?;
+        page.wait_for_text("Mine.")?;
+        page.open_share()?;
+        let line = format!("\nedition {}\n", recraft_protocol::edition::Edition::LATEST);
+        assert_eq!(save(page, "#save-scenario")?.text, own.replacen('\n', &line, 1));
         Ok(())
     });
 }

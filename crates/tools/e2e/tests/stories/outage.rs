@@ -127,3 +127,19 @@ fn an_outage_that_cannot_be_played_leads_to_one_that_can() {
         page.find("#outage-play").map(drop)
     });
 }
+
+#[test]
+fn an_experiment_names_the_servers_only_on_request() {
+    in_each_browser(|page| {
+        for shows_names in [false, true] {
+            open_logs(page, "etcd-3-frozen-follower", ["m1", "m2", "m3"])?;
+            if shows_names {
+                page.find("#outage-names")?.click()?;
+            }
+            page.find("#outage-play")?.click()?;
+            verdict(page, 1)?;
+            assert_eq!(!page.all("input[aria-label='n1 is']")?.is_empty(), shows_names);
+        }
+        Ok(())
+    });
+}

@@ -1,6 +1,7 @@
 //! The scenario editor: errors and suggestions while the user types, recording a run, and playing the lesson.
 
 use recraft_e2e::{Look, OrFail, Outcome, Page, Scheme, Size, in_each_browser, in_each_browser_as, key};
+use recraft_protocol::edition::Edition;
 
 fn open_desk(page: &Page) -> Outcome {
     page.open_tool("Write a lesson")?;
@@ -63,7 +64,7 @@ fn a_scenario_can_be_played_and_then_edited_again() {
         let written = text(page)?;
         page.find("#writing")?
             .fill(&written.replace("reveal because", "expect boss leads\nreveal because"))?;
-        wait_for_verdict(page, "No errors")?;
+        wait_for_verdict(page, "Line 14, column 1")?;
         page.find("#writing-play")?.click()?;
         page.wait_for_text("The run did not go as the lesson expects")
     });
@@ -119,7 +120,7 @@ fn recorded_runs_and_course_lessons_can_be_edited() {
     });
 }
 
-/// The saved file contains the text of the editor. An opened file replaces the text.
+/// The saved file contains the text of the editor, and its edition. An opened file replaces the text.
 fn save_and_open_file(page: &Page) -> Outcome {
     page.script::<()>(
         "const make = URL.createObjectURL; URL.createObjectURL = (blob) => { window.saved = blob; return make.call(URL, blob); };
@@ -128,7 +129,8 @@ fn save_and_open_file(page: &Page) -> Outcome {
     page.find("#writing-save")?.click()?;
     let (name, saved): (String, String) =
         page.script("return window.saved.text().then((text) => [window.savedAs, text]);")?;
-    assert!(name.ends_with(".scenario") && saved == text(page)?, "{name}: {saved}");
+    let with_edition = text(page)?.replacen('\n', &format!("\nedition {}\n", Edition::LATEST), 1);
+    assert!(name.ends_with(".scenario") && saved == with_edition, "{name}: {saved}");
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("other.scenario");
     let other = saved.replace("My lesson", "Another lesson");
     std::fs::write(&file, &other).or_fail("the file cannot be written")?;
