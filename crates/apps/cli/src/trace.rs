@@ -215,7 +215,8 @@ impl Analysis<'_> {
             (1, _) => "1 rule is BROKEN".to_owned(),
             (many, _) => format!("{many} rules are BROKEN"),
         };
-        let _ = writeln!(out, "{names}: {verdict} ({holds} hold, {unknown} cannot be checked)");
+        let verb = if holds == 1 { "holds" } else { "hold" };
+        let _ = writeln!(out, "{names}: {verdict} ({holds} {verb}, {unknown} cannot be checked)");
         out
     }
 
@@ -261,7 +262,9 @@ impl Analysis<'_> {
             let why = why.map_or_default(|why| format!(" ({})", why.trim_end_matches('.')));
             let _ = writeln!(out, "    {time}{place}: {cluster}{what}{why}");
         }
-        if left_out > 0 {
+        if left_out == 1 {
+            *out += "    1 line between them is left out. --json prints all.\n";
+        } else if left_out > 1 {
             let _ = writeln!(out, "    {left_out} lines between them are left out. --json prints all.");
         }
     }

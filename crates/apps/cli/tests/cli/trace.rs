@@ -92,10 +92,15 @@ fn a_count_of_one_is_in_the_singular() {
 {"node":"n2","event":"receive","term":1,"id":"m1","from":"n1","type":"vote"}"#;
     let one_cluster_with_leader = r#"{"node":"n1","event":"state","cluster":"c1","role":"leader","term":1}
 {"node":"n2","event":"state","cluster":"c2","role":"candidate","term":1}"#;
+    let thirteen_leaders: String =
+        (1..=13).map(|term| format!("a1 became leader at term {term}\n")).collect();
     let mut missing = Vec::new();
-    for (log, singular) in
-        [(one_message, "1 message received"), (one_cluster_with_leader, "1 of 2 clusters has")]
-    {
+    for (log, singular) in [
+        (r#"{"node":"n1","event":"state","term":1}"#, "(1 holds,"),
+        (one_message, "1 message received"),
+        (one_cluster_with_leader, "1 of 2 clusters has"),
+        (&thirteen_leaders, "1 line between them is left out"),
+    ] {
         let said = out(&recraft(&["trace", &file("count-of-one", log)]));
         if !said.contains(singular) {
             missing.push(format!("{singular}: {said}"));
