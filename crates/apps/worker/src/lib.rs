@@ -12,6 +12,7 @@
 //! This crate does not name the browser, and is tested natively.
 
 mod ask;
+mod check;
 mod exam;
 mod line;
 mod log;

@@ -1,24 +1,16 @@
 //! Carries out requests.
 
-use std::cell::Cell;
-
-use recraft_i18n::punctuation::without_full_stop;
-use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
 use recraft_scenario::lesson::script;
-use recraft_scenario::model::Scenario;
-use recraft_scenario::moves::review;
-use recraft_scenario::player::{Player, Told};
-use recraft_scenario::task::{earlier_edition_of_solution, needs_no_action, solve};
 use recraft_scenario::write::write_with_notes;
 use recraft_scenario::{
-    ScenarioError, Warning, complete, edition_advice, edition_note, errors_in_other_parts, harm, parse,
-    parse_as_of, play_in_its_edition, typed, with_edition,
+    ScenarioError, complete, edition_note, harm, parse, parse_as_of, play_in_its_edition, with_edition,
 };
 use recraft_search::search_job::{Report, SearchJob};
 use recraft_sim::codec;
 
 use crate::ask::{Answer, Flaw, PlayedScenario, Request};
+use crate::check::{Failings, check};
 use crate::line::line;
 use crate::log::read_log;
 use crate::marking::mark;
@@ -102,59 +94,6 @@ fn go(search_job: &SearchJob, now_ms: &dyn Fn() -> f64, answer: &mut dyn FnMut(A
     });
 }
 
-fn check(text: &str) -> Answer {
-    let scenario = match parse(text) {
-        Ok(scenario) => scenario,
-        Err(errors) => return Answer::Checked(flaws(errors)),
-    };
-    let errors = errors_in_other_parts(text);
-    if !errors.is_empty() {
-        return Answer::Checked(flaws(errors));
-    }
-    let mut warnings = scenario.warnings.clone();
-    // These do not stop the author from playing the scenario, because the run shows best why a line fails.
-    let mut found = Vec::new();
-    if is_short(&scenario) {
-        found = Failings::of(&scenario, &play_in_its_edition(&scenario)).flaws;
-        let review = review(&scenario);
-        let is_new = |failure: &Warning| found.iter().all(|flaw| flaw.what != failure.what);
-        let failures = review.failures.into_iter().filter(is_new);
-        warnings.extend(review.warnings.into_iter().chain(failures).chain(needs_no_action(&scenario)));
-    }
-    let lines = typed::lines(text);
-    found.extend(warnings.into_iter().map(|warning| flaw_of_warning(warning, &lines)));
-    if found.is_empty() { Answer::Checked(found) } else { Answer::Warned(found) }
-}
-
-/// A warning at its wrong words, or else at the beginning of its line.
-fn flaw_of_warning(Warning { line, what, words }: Warning, lines: &[&str]) -> Flaw {
-    let mut flaw = flaw_at(line, t!("warning: {what}", what));
-    if let Some(words) = words
-        && let Some((before, _)) = lines.get(line - 1).and_then(|text| text.split_once(&words))
-    {
-        flaw.column += before.chars().count() as u32;
-        flaw.width = words.chars().count() as u32;
-    }
-    flaw
-}
-
-const fn flaw_at(line: usize, what: String) -> Flaw {
-    Flaw { line: line as u32, column: 1, width: 1, what }
-}
-
-/// Whether the scenario can be played while its author types.
-fn is_short(scenario: &Scenario) -> bool {
-    /// The player looks up after 4,096 events.
-    const LOOKS_MAX: u32 = 100;
-    thread_local!(static LOOKS: Cell<u32> = const { Cell::new(0) });
-    LOOKS.set(0);
-    let mut whole = scenario.clone();
-    whole.steps.extend(scenario.task.iter().flat_map(|task| task.solution.iter().cloned()));
-    let mut player = Player::new(&whole).stopped_by(|| LOOKS.replace(LOOKS.get() + 1) > LOOKS_MAX);
-    while LOOKS.get() <= LOOKS_MAX && player.step() {}
-    LOOKS.get() <= LOOKS_MAX
-}
-
 fn tell(text: &str, recorded: Option<Edition>) -> Answer {
     let scenario = match recorded.map_or_else(|| parse(text), |edition| parse_as_of(text, edition)) {
         Ok(scenario) => scenario,
@@ -177,40 +116,6 @@ fn tell(text: &str, recorded: Option<Edition>) -> Answer {
     })
 }
 
-/// What goes wrong when a scenario and the solution of its task are played.
-struct Failings {
-    flaws: Vec<Flaw>,
-    passes_in: Option<Edition>,
-}
-
-impl Failings {
-    fn of(scenario: &Scenario, report: &recraft_scenario::Report) -> Self {
-        let failing = |told: &Told| Some(flaw_at(told.line, told.failure()?.to_owned()));
-        let mut flaws: Vec<Flaw> = report.told.iter().filter_map(failing).collect();
-        let mut passes_in = report.passes_in;
-        if let Some(wrong) = wrong_solution(scenario) {
-            flaws.push(wrong);
-            passes_in = earlier_edition_of_solution(scenario);
-        }
-        flaws.extend(passes_in.map(|edition| flaw_at(1, edition_advice(edition))));
-        Self { flaws, passes_in }
-    }
-}
-
-/// What is wrong with the author's solution of a task, at the beginning of its line.
-fn wrong_solution(scenario: &Scenario) -> Option<Flaw> {
-    let line = scenario.task.as_ref()?.solution_line?;
-    let what = match solve(scenario) {
-        Err(why) => why,
-        Ok(Some((_, verdict))) if !verdict.is_solved() => {
-            let verdict = verdict.to_string();
-            t!("the solution does not solve the task. {verdict}", verdict = without_full_stop(&verdict))
-        }
-        Ok(_) => return None,
-    };
-    Some(flaw_at(line, what))
-}
-
 pub(crate) fn flaws(errors: Vec<ScenarioError>) -> Vec<Flaw> {
     let flaw = |error: ScenarioError| Flaw {
         line: error.line as u32,
@@ -223,6 +128,8 @@ pub(crate) fn flaws(errors: Vec<ScenarioError>) -> Vec<Flaw> {
 
 #[cfg(test)]
 mod tests {
+    use std::cell::Cell;
+
     use recraft_lesson::Script;
     use recraft_protocol::mistakes::{AnyMistake, Mistake, Mistakes};
     use recraft_scenario::Completion;
@@ -294,6 +201,11 @@ mod tests {
             other => panic!("{other:?}"),
         };
         assert_eq!(found("crash n9"), [(3, 1, 1)]);
+        assert_eq!(
+            found("crash n9\nload 20 clients, pausing 1ms\nafter 3600s\nexpect n1 is down"),
+            [(3, 1, 1)],
+            "it is too long"
+        );
         assert_eq!(found("say “Él es {bos}.”"), [(3, 12, 5)]);
         assert_eq!(found("show only what is named\nsay \"See [it](nowhere).\""), [(4, 14, 9)]);
         assert_eq!(found("one of\ncrsh n1\nor\ncrsh n2\nend").len(), 1);

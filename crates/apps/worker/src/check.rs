@@ -1,0 +1,125 @@
+//! Finds what is wrong in a scenario while its author types.
+
+use std::cell::Cell;
+
+use recraft_i18n::punctuation::without_full_stop;
+use recraft_i18n::t;
+use recraft_protocol::edition::Edition;
+use recraft_scenario::model::Scenario;
+use recraft_scenario::moves::review;
+use recraft_scenario::player::{Player, Told};
+use recraft_scenario::task::{earlier_edition_of_solution, needs_no_action, solve};
+use recraft_scenario::{
+    Report, Warning, edition_advice, errors_in_other_parts, parse, play_in_its_edition, typed,
+};
+
+use crate::ask::{Answer, Flaw};
+use crate::serve::flaws;
+
+pub(crate) fn check(text: &str) -> Answer {
+    let scenario = match parse(text) {
+        Ok(scenario) => scenario,
+        Err(errors) => return Answer::Checked(flaws(errors)),
+    };
+    let errors = errors_in_other_parts(text);
+    if !errors.is_empty() {
+        return Answer::Checked(flaws(errors));
+    }
+    let mut warnings = scenario.warnings.clone();
+    // These do not stop the author from playing the scenario, because the run shows best why a line fails.
+    let mut found = match trial(&scenario) {
+        Trial::TooLong { failures } => failures,
+        Trial::Short => {
+            let found = Failings::of(&scenario, &play_in_its_edition(&scenario)).flaws;
+            let review = review(&scenario);
+            let is_new = |failure: &Warning| found.iter().all(|flaw| flaw.what != failure.what);
+            let failures = review.failures.into_iter().filter(is_new);
+            warnings.extend(review.warnings.into_iter().chain(failures).chain(needs_no_action(&scenario)));
+            found
+        }
+    };
+    let lines = typed::lines(text);
+    found.extend(warnings.into_iter().map(|warning| flaw_of_warning(warning, &lines)));
+    if found.is_empty() { Answer::Checked(found) } else { Answer::Warned(found) }
+}
+
+/// A warning at its wrong words, or else at the beginning of its line.
+fn flaw_of_warning(Warning { line, what, words }: Warning, lines: &[&str]) -> Flaw {
+    let mut flaw = flaw_at(line, t!("warning: {what}", what));
+    if let Some(words) = words
+        && let Some((before, _)) = lines.get(line - 1).and_then(|text| text.split_once(&words))
+    {
+        flaw.column += before.chars().count() as u32;
+        flaw.width = words.chars().count() as u32;
+    }
+    flaw
+}
+
+const fn flaw_at(line: usize, what: String) -> Flaw {
+    Flaw { line: line as u32, column: 1, width: 1, what }
+}
+
+/// Whether a scenario can be played to its end while its author types.
+enum Trial {
+    Short,
+    /// These lines have failed before the trial was stopped.
+    TooLong {
+        failures: Vec<Flaw>,
+    },
+}
+
+fn trial(scenario: &Scenario) -> Trial {
+    /// The player looks up after 4,096 events.
+    const LOOKS_MAX: u32 = 100;
+    thread_local!(static LOOKS: Cell<u32> = const { Cell::new(0) });
+    LOOKS.set(0);
+    let mut whole = scenario.clone();
+    whole.steps.extend(scenario.task.iter().flat_map(|task| task.solution.iter().cloned()));
+    let mut player = Player::new(&whole).stopped_by(|| LOOKS.replace(LOOKS.get() + 1) > LOOKS_MAX);
+    // The step that is stopped fails only for that reason, so it does not count.
+    let mut told_in_time = 0;
+    while player.step() && LOOKS.get() <= LOOKS_MAX {
+        told_in_time = player.told().len();
+    }
+    let failures = failures(&player.told()[..told_in_time]);
+    // An experiment goes on for the time that it measures.
+    let _ = player.finish();
+    if LOOKS.get() <= LOOKS_MAX { Trial::Short } else { Trial::TooLong { failures } }
+}
+
+fn failures(told: &[Told]) -> Vec<Flaw> {
+    told.iter().filter_map(|told| Some(flaw_at(told.line, told.failure()?.to_owned()))).collect()
+}
+
+/// What goes wrong when a scenario and the solution of its task are played.
+pub(crate) struct Failings {
+    pub(crate) flaws: Vec<Flaw>,
+    pub(crate) passes_in: Option<Edition>,
+}
+
+impl Failings {
+    pub(crate) fn of(scenario: &Scenario, report: &Report) -> Self {
+        let mut flaws = failures(&report.told);
+        let mut passes_in = report.passes_in;
+        if let Some(wrong) = wrong_solution(scenario) {
+            flaws.push(wrong);
+            passes_in = earlier_edition_of_solution(scenario);
+        }
+        flaws.extend(passes_in.map(|edition| flaw_at(1, edition_advice(edition))));
+        Self { flaws, passes_in }
+    }
+}
+
+/// What is wrong with the author's solution of a task, at the beginning of its line.
+fn wrong_solution(scenario: &Scenario) -> Option<Flaw> {
+    let line = scenario.task.as_ref()?.solution_line?;
+    let what = match solve(scenario) {
+        Err(why) => why,
+        Ok(Some((_, verdict))) if !verdict.is_solved() => {
+            let verdict = verdict.to_string();
+            t!("the solution does not solve the task. {verdict}", verdict = without_full_stop(&verdict))
+        }
+        Ok(_) => return None,
+    };
+    Some(flaw_at(line, what))
+}
