@@ -1,5 +1,4 @@
-//! The buttons beside a selected node in a figure with few controls. Such a figure has no inspector, so they are the way to change
-//! its run.
+//! The buttons beside a selected node in a figure. A figure has no inspector, so they are the way to change its run.
 
 use recraft_protocol::types::NodeId;
 use recraft_session::Selection;
@@ -14,8 +13,11 @@ const ACTS: [&str; 2] = ["crash", "isolate"];
 
 /// The node that has the buttons now.
 pub(super) fn node_with_tools(page: &Page) -> Option<NodeId> {
+    if !page.embedded.as_ref()?.shows("tools") {
+        return None;
+    }
     // In a move and in a level, a press on a node has a meaning of its own.
-    if !page.has_run() || !page.has_few_controls() || page.takes_presses() || page.session.you().is_some() {
+    if !page.has_run() || page.takes_presses() || page.session.you().is_some() {
         return None;
     }
     match page.session.selection() {
