@@ -6,6 +6,8 @@
  */
 export type Request =
   | ({ type: "load"; ms?: number; play?: boolean } & What)
+  /** Continues a run from the message `snapshot` of a frame. The element does this after the page has moved it. */
+  | { type: "load"; snapshot: string; play?: boolean }
   | { type: "play"; speed?: number }
   | { type: "pause" }
   | { type: "speed"; speed: number }
@@ -20,8 +22,8 @@ export type Request =
   | { type: "theme"; theme: "auto" | "light" | "dark" | "contrast" };
 
 /**
- * What the lab can load. `code` is the text of a scenario. A link is a whole URL, or only the part after its `#`. Without `ms`, the lab shows
- * the moment of the link.
+ * What the lab can load. `code` is the text of a scenario. A link is a whole URL, or only the part from its `?` or `#`. Without `ms`,
+ * the lab shows the moment of the link.
  *
  * `trace` is the text of a Raft cluster's log. The methods and events also work for a log, with these differences:
  * - Many logs lack timestamps, so the lab places events 10 ms apart, starting at 0 ms.
@@ -49,7 +51,8 @@ export type ToLab = { recraft: 1; id?: number | string } & Request;
 /**
  * A message from the frame. An `answer` has the `id` of its request, and the request's type in `to`. `clock` and `events` come only on request.
  * `pressed` follows a click outside the frame's text fields, and `failed` means that the simulator cannot start. `words` has the element's
- * translated labels, and `moment` the playback state.
+ * translated labels, and `moment` the playback state. `snapshot` has the current run with the reader's changes, or `null` for a log or an
+ * experiment. Its format is internal, so use a link to save a run.
  */
 export type FromLab = { recraft: 1 } & (
   | { type: "ready" }
@@ -58,6 +61,7 @@ export type FromLab = { recraft: 1 } & (
   | { type: "height"; height: number }
   | { type: "words"; start: string; loading: string; problem: string }
   | { type: "moment"; moment: Clock }
+  | { type: "snapshot"; snapshot: string | null }
   | { type: "error"; error: { code: Code; message: string }; shown: boolean }
   | { type: "clock"; clock: Clock }
   | { type: "events"; events: LabEvent[] }
@@ -226,10 +230,11 @@ export interface LabAttributes {
   at?: string | number;
   /** The caption or question to begin with, counted from 1. */
   step?: string | number;
+  /** A URL of the lab, or the part from its `?` or `#`. */
   link?: string;
   /** The address of the figure's film. The build of your site writes it, or `recraft-lab film`. */
   film?: string;
-  /** `all`, `few`, `none`, or some of `title,caption,play,step,timeline,speed,clock,tools`. */
+  /** `all`, `few`, `none`, or some of `title,caption,play,step,timeline,speed,clock,tools`. `tools` includes the buttons of a selected node. */
   controls?: string;
   size?: "small" | "medium" | "large" | "fill";
   theme?: "light" | "dark" | "contrast" | "system";

@@ -355,6 +355,7 @@ impl App {
 
     fn after_change(&mut self) {
         self.refresh();
+        self.respond_to_held();
         // A busy page may not get to handle `Msg::Leave`.
         self.page.store();
         // Nearly everything that a message changes can be seen on the stage.

@@ -48,6 +48,8 @@ export class FrameConnection {
   /** The requests that have no response yet, by their ID. */
   #pending = new Map();
   #moment = null;
+  /** @type {string | null} */
+  #snapshot = null;
 
   /** @param {HTMLElement} element @param {{ frame: HTMLIFrameElement, url: URL, theme: string }} settings @param {FrameListener} listener */
   constructor(element, { frame, url, theme }, listener) {
@@ -79,6 +81,11 @@ export class FrameConnection {
   /** The moment that the lab shows. It is `null` until the lab reports one. */
   get moment() {
     return this.#moment;
+  }
+
+  /** The run that the lab shows, in a form that another frame can load. It is `null` for a log or an experiment, and until the run has loaded. */
+  get snapshot() {
+    return this.#snapshot;
   }
 
   /** Adds the frame to the element. The page of the npm package is large, so its frame waits for `openPackedPage`. */
@@ -195,6 +202,7 @@ export class FrameConnection {
     if (data.type === "answer") this.#settle(data);
     else if (data.type === "height") this.#resize(data.height);
     else if (data.type === "moment") this.#moment = data.moment;
+    else if (data.type === "snapshot") this.#snapshot = data.snapshot;
     else if (data.type === "failed") this.#state = "failed";
     else this.#listener.onMessage(data);
   }

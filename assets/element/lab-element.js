@@ -183,11 +183,14 @@ export class RecraftLab extends BaseElement {
 
   /** Starts again where the figure was, because the browser reloads a frame that the page has moved. */
   #resumeAfterMove() {
-    const moment = this.#connection?.moment ?? null;
+    const isSameFigure = this.#settings === settingsOf(this);
+    const point = this.#run.presentPoint;
     const { step } = this.#film;
     this.#end();
-    if (step === undefined) this.#run.resumeMoment = moment;
-    this.#film.resumeStep = step;
+    if (isSameFigure) {
+      if (step === undefined) this.#run.resumePoint = point;
+      this.#film.resumeStep = step;
+    }
     this.#begin();
   }
 
@@ -207,7 +210,7 @@ export class RecraftLab extends BaseElement {
     watchContent(this, signal, () => this.#restartIfChanged());
     watchTheme(signal, () => this.#followTheme());
     this.#deck.update();
-    if (!hasRun(this)) {
+    if (!hasRun(this) && !this.#run.resumePoint) {
       const timer = setTimeout(() => {
         if (!this.#connection) this.#fail(noRunError(this));
       }, EMPTY_MS);
@@ -217,7 +220,7 @@ export class RecraftLab extends BaseElement {
     for (const message of mistakes(this)) this.#warn({ code: "field", message });
     // A listener of the page can have moved the element, which has then begun again.
     if (signal.aborted) return;
-    if (allowsFilm(this) && !this.#run.resumeMoment) {
+    if (allowsFilm(this) && !this.#run.resumePoint) {
       this.#film.begin();
     } else {
       this.#film.end();
@@ -230,7 +233,7 @@ export class RecraftLab extends BaseElement {
     this.#closeFrame({ message: "The lab was removed from the page." });
     this.#film.end();
     this.#film.resumeStep = undefined;
-    this.#run.resumeMoment = null;
+    this.#run.resumePoint = null;
     this.#isReadyAnnounced = false;
     this.#clearError();
     this.#view.reset();
@@ -273,7 +276,9 @@ export class RecraftLab extends BaseElement {
     }
     if (this.#hasPoster()) connection.frame.style.setProperty("visibility", "hidden", "important");
     else if (this.#keepsPlaceholder()) connection.frame.style.setProperty("opacity", "0", "important");
-    if (this.#run.isNeeded) this.#loadRunWhenReady(connection).catch(() => {});
+    // A figure that was running before its move does not wait for the reader again.
+    if (this.#run.resumePoint) this.#run.load().catch(() => {});
+    else if (this.#run.isNeeded) this.#loadRunWhenReady(connection).catch(() => {});
   }
 
   /** @param {FrameConnection} connection */
@@ -293,8 +298,7 @@ export class RecraftLab extends BaseElement {
       // The buttons appear beside the author's words, which the lab does not translate.
       query.set("lang", language);
     }
-    // A lab that was moved continues at its moment.
-    if (this.#run.resumeMoment) query.delete("step");
+    this.#run.adjustUrl(url);
     if (theme !== "auto") query.set("theme", theme);
     return url;
   }
@@ -431,7 +435,10 @@ export class RecraftLab extends BaseElement {
       await loading;
     }
     const state = await this.#send(message);
-    if (message.type === "load") this.#clearError();
+    if (message.type === "load") {
+      this.#run.noteReplacement(message);
+      this.#clearError();
+    }
     return state;
   }
 

@@ -3,8 +3,9 @@ import { flag, milliseconds } from "./attributes.js";
 import { SCENARIO } from "./content.js";
 import { wantsNoMotion } from "./film-parts.js";
 import { errorOf } from "./frame-connection.js";
-import { partsOf } from "./link.js";
-import { hasOwnRun, inlineCode } from "./run.js";
+import { frameUrl } from "./frame.js";
+import { partsOf, removeRun } from "./link.js";
+import { hasCaptions, hasOwnRun, inlineCode } from "./run.js";
 
 /** @import { FrameConnection, Problem } from "./frame-connection.js" */
 /**
@@ -16,6 +17,14 @@ import { hasOwnRun, inlineCode } from "./run.js";
  * @property {() => void} showFrame
  * @property {() => void} onChange
  * @property {(problem: Problem) => void} onFailure
+ */
+
+/**
+ * Where a figure continues after the page has moved it.
+ * @typedef {object} ResumePoint
+ * @property {object | null} request Loads its run. It is `null` if the attributes name that run.
+ * @property {number | undefined} ms A snapshot needs no time.
+ * @property {boolean} isPlaying
  */
 
 /** What Markdown tools leave in a text that they have taken for Markdown. */
@@ -43,13 +52,15 @@ const checkMarkup = (code) => {
 export class RunLoader {
   /** Which events the page wants. Each new frame has to be told. @type {string | null} */
   eventLevel = null;
-  /** The moment at which the lab continues after the page has moved the element. */
-  resumeMoment = null;
+  /** Where the next frame begins, if not where the attributes say. @type {ResumePoint | null} */
+  resumePoint = null;
   #element;
   #owner;
   /** @type {Promise<void> | null} */
   #loading = null;
   #isLoaded = false;
+  /** The request with which the page has replaced the author's run. @type {object | null} */
+  #replacement = null;
 
   /** @param {HTMLElement} element @param {RunOwner} owner */
   constructor(element, owner) {
@@ -59,11 +70,41 @@ export class RunLoader {
 
   /** Whether the frame needs more than its URL. */
   get isNeeded() {
-    return hasOwnRun(this.#element) || this.#element.hasAttribute("at") || Boolean(this.resumeMoment || this.eventLevel);
+    return hasOwnRun(this.#element) || this.#element.hasAttribute("at") || Boolean(this.resumePoint || this.eventLevel);
   }
 
   get isLoaded() {
     return this.#isLoaded;
+  }
+
+  /** Where the figure is now. It is `null` if its run has not loaded yet. @returns {ResumePoint | null} */
+  get presentPoint() {
+    const { moment, snapshot } = this.#owner.connection() ?? {};
+    // A frame whose run is still loading, or has failed to load, can report another run.
+    const awaitsRun = (this.isNeeded || this.#loading !== null) && !this.#isLoaded && !this.#replacement;
+    if (awaitsRun || !moment) return this.resumePoint;
+    // A step would have stopped by itself.
+    const isPlaying = moment.playing && !moment.stepping;
+    if (snapshot) return { request: { type: "load", snapshot }, ms: undefined, isPlaying };
+    if (moment.position === null) return null;
+    return { request: this.#replacement ?? this.resumePoint?.request ?? null, ms: moment.ms, isPlaying };
+  }
+
+  /** Call this when the lab has carried out a `load` request of the page. @param {object} request */
+  noteReplacement(request) {
+    this.#replacement = request;
+  }
+
+  /** Removes the options that would lead a moved figure away from where it was. @param {URL} url */
+  adjustUrl(url) {
+    if (!this.resumePoint) return;
+    const query = url.searchParams;
+    query.delete("step");
+    if (!this.resumePoint.isPlaying) query.delete("autoplay");
+    if (this.resumePoint.request) {
+      removeRun(url);
+      query.set("code", hasCaptions(this.#element) ? "captions" : "1");
+    }
   }
 
   /** Loads the run, once for each frame. The requests of the page must wait for it. */
@@ -86,19 +127,22 @@ export class RunLoader {
   forgetFrame() {
     this.#loading = null;
     this.#isLoaded = false;
+    this.#replacement = null;
   }
 
   async #sendRun() {
     const element = this.#element;
     const { send, showsFilm, showFrame } = this.#owner;
     const connection = this.#owner.connection();
-    const moment = this.resumeMoment;
-    // A step would have stopped by itself.
-    const playsOn = moment ? moment.playing && !moment.stepping : undefined;
+    const point = this.resumePoint;
+    const playsOn = point?.isPlaying;
     // A run with captions begins at the first one, and a log at its first broken rule, unless a moment is given.
-    const ms = moment?.ms ?? milliseconds(element.getAttribute("at"));
+    const ms = point ? point.ms : milliseconds(element.getAttribute("at"));
     if (this.eventLevel) await send({ type: "events", level: this.eventLevel });
-    if (hasOwnRun(element)) {
+    if (point?.request) {
+      await send({ ...point.request, ms, play: playsOn });
+      showFrame();
+    } else if (hasOwnRun(element)) {
       const autoplays = flag(element, "autoplay") !== null && !wantsNoMotion();
       const run = {};
       if (element.hasAttribute("trace")) run.trace = await fetchText(element.getAttribute("trace"));
@@ -112,8 +156,9 @@ export class RunLoader {
     } else {
       const link = element.getAttribute("link");
       // The run is in the URL of the frame. Only a link is also sent as a request, because its response comes when the run has loaded.
-      if (partsOf(link).hash.startsWith("r=")) await send({ type: "load", link });
-      if (moment || (ms !== undefined && element.hasAttribute("scenario"))) await send({ type: "seek", ms });
+      const play = frameUrl(element).searchParams.get("play") === "1";
+      if (partsOf(link).hash.startsWith("r=")) await send({ type: "load", link, play });
+      if (ms !== undefined) await send({ type: "seek", ms });
       if (playsOn) await send({ type: "play" });
     }
   }

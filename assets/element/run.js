@@ -21,7 +21,7 @@ export const hasCaptions = (element) => {
   if (controls !== null && !/\b(all|few|caption)\b/.test(controls)) return false;
   const code = inlineCode(element);
   if (code !== undefined) return SAYS.test(code);
-  const isLinked = /\b(scenario|lesson|practice)=/.test(element.getAttribute("link"));
+  const isLinked = /\b(scenario|story|lesson|practice|rules|chapters)=/.test(element.getAttribute("link"));
   return ["href", "scenario", "lesson"].some((name) => element.hasAttribute(name)) || isLinked;
 };
 

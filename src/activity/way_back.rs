@@ -108,6 +108,11 @@ impl Activities {
         self.kept.iter().find(|kept| kept.visit.number == number)
     }
 
+    /// The visit that has left the stage last.
+    pub fn latest(&self) -> Option<&Kept> {
+        self.kept.last()
+    }
+
     /// The latest kept visit of the lesson or the scenario with this name, outside lectures.
     pub fn latest_of(&self, name: &str) -> Option<&Kept> {
         self.kept.iter().rfind(|kept| {

@@ -120,6 +120,7 @@ impl App {
         let arrived = self.sharing.arrive(&mut self.page) | self.page.come_back();
         if arrived {
             self.refresh();
+            self.respond_to_held();
         }
         changed | arrived
     }

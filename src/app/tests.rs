@@ -19,6 +19,7 @@ mod cue;
 mod defaults;
 mod endings;
 mod famous;
+mod figures;
 mod glossary;
 mod hard_states;
 mod homework;

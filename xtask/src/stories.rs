@@ -36,15 +36,17 @@ const MAIN: [&str; 18] = [
 ];
 
 /// What the part `e2e` runs in Firefox and in WebKit, where tests take twice as long as in Chromium.
-const SHORT_IN_FIREFOX: [&str; 3] = ["same_run::", "smoke::", "worker::"];
-const SHORT_IN_WEBKIT: [&str; 2] = ["same_run::", "smoke::"];
+const SHORT_IN_FIREFOX: [&str; 4] = [PASTED_FIGURE, "same_run::", "smoke::", "worker::"];
+const SHORT_IN_WEBKIT: [&str; 3] = [PASTED_FIGURE, "same_run::", "smoke::"];
+const PASTED_FIGURE: &str = "embed_control::a_mouse_crashes_a_node_in_the_html_from_share";
 
 /// The groups of browser tests that depend on the browser: on its events, storage, workers, frames, files and
 /// layout. A soak run has only these in Firefox, unless `--browser firefox` asks for all.
-const DEPEND_ON_THE_BROWSER: [&str; 18] = [
+const DEPEND_ON_THE_BROWSER: [&str; 19] = [
     "before_the_program::",
     "begin::",
     "embed::",
+    "embed_control::",
     "files::",
     "films::",
     "keyboard::",
@@ -64,10 +66,12 @@ const DEPEND_ON_THE_BROWSER: [&str; 18] = [
 
 /// The tests of a soak run in WebKit, the engine of Safari: what most visitors do, and what depends on the browser.
 /// WebKit's driver cannot do what some of the others need.
-const IN_WEBKIT: [&str; 16] = [
+const IN_WEBKIT: [&str; 18] = [
     "before_the_program::start_allows_the_first_move_in_each_language_and_the_chapter_counts",
     "begin::a_click_on_the_start_button_starts_the_clock",
     "embed::messages_can_control_a_lab",
+    PASTED_FIGURE,
+    "embed_control::what_a_script_does_survives_a_move",
     "files::a_video_is_saved_if_the_browser_can_record_it",
     "files::the_stage_can_be_saved_as_svg_and_png",
     "films::a_reader_goes_through_a_film_without_the_program",

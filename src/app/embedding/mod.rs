@@ -4,7 +4,9 @@
 pub mod api;
 pub mod bar;
 mod position;
+mod query_link;
 mod remote;
+mod snapshot;
 
 use recraft_i18n::t;
 use yew::{AttrValue, Callback};
@@ -34,7 +36,10 @@ pub struct Embedding {
     pub job: Option<Job>,
     /// The request that waits until the run of a link has arrived.
     pub link: Option<Waits>,
-    /// The requests that wait until the course is loaded.
+    restore: Option<snapshot::PendingRestore>,
+    /// The snapshot that the embedding page has received.
+    snapshot: Option<String>,
+    /// The requests that wait until the course, or the run of the frame's URL, is loaded.
     held: Vec<remote::Held>,
     /// The moment that the embedding page has heard, and why the lab has nothing to show.
     moment: Option<Value>,

@@ -8,12 +8,13 @@ use recraft_worker::{Answer, Request};
 
 use super::api::{HostRequest, Level, Read, Refusal, What, last_seq, reachable, read, state};
 use super::position::Position;
+use super::query_link::name_in;
 use crate::activity::{Arrival, Asker};
 use crate::app::App;
 use crate::browser::{self, Fields, Peer, Value};
-use crate::features::sharing::LinkOutcome;
 use crate::features::sharing::address::{OnStage, Purpose};
 use crate::features::sharing::model::NewLink;
+use crate::features::sharing::{self, LinkOutcome};
 use crate::msg::{Msg, StartAt, Waits};
 use crate::page::embed::Embed;
 use crate::page::library::{self, Loading};
@@ -26,6 +27,18 @@ const HELD_MAX: usize = 200;
 pub struct Held {
     asked: Result<HostRequest, Refusal>,
     waits: Waits,
+}
+
+/// Whether the library must be loaded before this can open.
+fn needs_library(what: &What) -> bool {
+    let is_missing = |name: &str| library::scenario(name).is_none();
+    match what {
+        What::Story(name) => is_missing(name),
+        What::Query(start) => {
+            start.practice.is_some() || name_in(start).is_some_and(|name| is_missing(&name))
+        }
+        _ => false,
+    }
 }
 
 impl App {
@@ -57,8 +70,8 @@ impl App {
             self.answer(&waits, Err(Refusal::too_many()));
             return false;
         }
-        if let Ok(HostRequest::Load { what: What::Story(name), .. }) = &asked
-            && library::scenario(name).is_none()
+        if let Ok(HostRequest::Load { what, .. }) = &asked
+            && needs_library(what)
         {
             self.page.fetch_library();
         }
@@ -72,9 +85,22 @@ impl App {
         if self.page.library.loading() == Loading::Begun {
             return;
         }
+        self.finish_restore();
+        if self.held_requests_await_link() {
+            return;
+        }
         for held in std::mem::take(&mut self.embedding.held) {
             self.respond(held);
         }
+    }
+
+    /// Whether the held requests are about the run in the frame's URL, which has not arrived yet. A request to load another
+    /// run does not wait for it.
+    fn held_requests_await_link(&self) -> bool {
+        let requests = || self.embedding.held.iter().filter_map(|held| held.asked.as_ref().ok());
+        let needs_run = requests().any(HostRequest::needs_run);
+        let loads = requests().any(|request| matches!(request, HostRequest::Load { .. }));
+        needs_run && !loads && self.page.awaits_run && sharing::is_expected()
     }
 
     fn respond(&mut self, Held { asked, waits }: Held) {
@@ -90,7 +116,7 @@ impl App {
     }
 
     /// Stops to open anything else. The request that waited for it gets its answer.
-    fn stop_opening(&mut self) {
+    pub(super) fn stop_opening(&mut self) {
         self.reader.stop();
         self.sharing.stop();
         self.hear_end_of_link();
@@ -134,7 +160,7 @@ impl App {
         self.answer(waits, done);
     }
 
-    fn show_loaded_run(&mut self, (at_us, play): (Option<u64>, bool)) -> Result<(), Refusal> {
+    pub(super) fn show_loaded_run(&mut self, (at_us, play): (Option<u64>, bool)) -> Result<(), Refusal> {
         self.reset_reports();
         at_us.map_or(Ok(()), |us| self.seek(us))?;
         self.play(play)
@@ -264,6 +290,14 @@ impl App {
                 self.make_way(then.0)?;
                 self.open_named(&name).map_err(|why| Refusal::new("unknown", why))?;
             }
+            What::Query(start) => {
+                self.make_way(then.0)?;
+                self.open_query(&start)?;
+            }
+            What::Snapshot(snapshot) => {
+                self.restore_snapshot(&snapshot, waits)?;
+                return Ok(false);
+            }
             What::Trace(text) => {
                 self.stop_opening();
                 self.embedding.link = Some(waits);
@@ -329,7 +363,11 @@ impl App {
     }
 
     /// Responds with the state of the run, or with the reason why the request is refused.
-    fn answer(&self, waits: &Waits, done: Result<(), Refusal>) {
+    pub(super) fn answer(&mut self, waits: &Waits, done: Result<(), Refusal>) {
+        if done.is_ok() {
+            // The page can move the element as soon as it has the response.
+            self.report_snapshot();
+        }
         let ok = Value::Flag(done.is_ok());
         let (name, value) = match done {
             Ok(()) => ("state", state(&self.page)),

@@ -2,7 +2,7 @@
 
 use recraft_history::Stop;
 use recraft_i18n::t;
-use recraft_session::link::{Theme, parse};
+use recraft_session::link::{Start, Theme, parse};
 use recraft_session::preset::named;
 use recraft_session::{Action, LessonStep, Preset, Speed, Travel};
 
@@ -62,7 +62,7 @@ impl HostRequest {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum What {
     /// A preset with its seed. Without a seed, a random one is used.
     Preset(Preset, Option<u64>),
@@ -75,7 +75,11 @@ pub enum What {
         /// Where the options of the link lead.
         arrival: Arrival,
     },
+    /// A link whose query names the run.
+    Query(Box<Start>),
     Trace(String),
+    /// What a lab has sent in its message `snapshot`.
+    Snapshot(String),
 }
 
 pub fn read(fields: &Fields) -> Read {
@@ -138,7 +142,8 @@ fn load(fields: &Fields) -> Result<HostRequest, Refusal> {
     let code = optional(fields, "code", text)?.map(What::Scenario);
     let link = optional(fields, "link", link)?;
     let trace = optional(fields, "trace", text)?.map(What::Trace);
-    let mut wanted = [preset, story, scenario, code, link, trace].into_iter().flatten();
+    let snapshot = optional(fields, "snapshot", text)?.map(What::Snapshot);
+    let mut wanted = [preset, story, scenario, code, link, trace, snapshot].into_iter().flatten();
     let (Some(what), None) = (wanted.next(), wanted.next()) else {
         return Err(Refusal::new(
             "field",
@@ -146,7 +151,8 @@ fn load(fields: &Fields) -> Result<HostRequest, Refusal> {
         ));
     };
     let at_us = optional(fields, "ms", time)?;
-    Ok(HostRequest::Load { what, at_us, play: optional(fields, "play", flag)?.unwrap_or(false) })
+    let link_plays = matches!(&what, What::Query(start) if start.play);
+    Ok(HostRequest::Load { what, at_us, play: optional(fields, "play", flag)?.unwrap_or(link_plays) })
 }
 
 /// The name of a scenario. Older pages also wrote its text here.
@@ -188,12 +194,28 @@ fn name(field: &Field) -> Result<String, &'static str> {
     text(field).ok().filter(|name| name.len() <= NAME_MAX).ok_or(t!("a name of at most 64 characters"))
 }
 
-/// Reads a whole link, the part after its `#`, or the part after `#r=`.
+/// Reads a whole link, the part from its `?` or `#`, or the part after `#r=`.
 fn link(field: &Field) -> Result<What, &'static str> {
-    let text = text(field).map_err(|_| t!("a link from the lab, or the part of it after the #"))?;
-    let (address, fragment) = text.rsplit_once('#').unwrap_or(("", &text));
-    let (start, _) = parse(address.split_once('?').map_or("", |(_, query)| query));
-    Ok(What::Link { fragment: fragment.to_owned(), arrival: Arrival::of(&start) })
+    let expected = t!("a link from the lab, or the part of it after the #");
+    let text = text(field).map_err(|_| expected)?;
+    let (address, fragment) = match text.rsplit_once('#') {
+        Some(parts) => parts,
+        None if text.contains('?') => (text.as_str(), ""),
+        None => ("", text.as_str()),
+    };
+    let query = address.split_once('?').map_or("", |(_, query)| query);
+    let (start, _) = parse(query);
+    if !fragment.is_empty() || !names_run(query, &start) {
+        return Ok(What::Link { fragment: fragment.to_owned(), arrival: Arrival::of(&start) });
+    }
+    if start.is_unclear { Err(expected) } else { Ok(What::Query(Box::new(start))) }
+}
+
+/// Whether a query says which run to open. `start` is the same query, parsed.
+fn names_run(query: &str, start: &Start) -> bool {
+    const NAMES: [&str; 8] = ["scenario", "story", "lesson", "practice", "preset", "seed", "chance", "load"];
+    let mut options = query.split('&').filter_map(|option| option.split_once('='));
+    start.rules.is_some() || start.chapters.is_some() || options.any(|(name, _)| NAMES.contains(&name))
 }
 
 fn line(field: &Field) -> Result<String, &'static str> {

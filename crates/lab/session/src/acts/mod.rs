@@ -23,7 +23,7 @@ use recraft_i18n::t;
 
 use super::{Action, Selection, Session};
 
-pub use run::LOAD_CLIENTS;
+pub use run::{LOAD_CLIENTS, LOAD_PAUSE_US};
 
 /// An act in a table.
 pub struct Entry<Item: 'static> {

@@ -8,7 +8,8 @@ use crate::Action;
 
 /// The load that the page starts.
 pub const LOAD_CLIENTS: u32 = 3;
-const LOAD_PAUSE_US: u64 = 30_000;
+/// How long its clients wait between requests.
+pub const LOAD_PAUSE_US: u64 = 30_000;
 
 pub(super) const ACTS: [Entry<()>; 5] = [
     entry("heal", None, |session, ()| {

@@ -39,6 +39,18 @@ pub(super) fn host(name: &str, lab: &str, body: &str) -> Outcome<Running> {
     Site { headers: vec![policy], ..Site::new(folder) }.start(0)
 }
 
+/// Serves a page of another origin with this body, and without a policy or any script.
+pub(super) fn plain_host(name: &str, body: &str) -> Outcome<Running> {
+    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
+    fs::create_dir_all(&folder).or_fail("the host's folder cannot be made")?;
+    let page = format!(
+        "<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content='width=device-width'>\
+         <title>Host</title><link rel=icon href='data:,'>{body}"
+    );
+    fs::write(folder.join("index.html"), page).or_fail("the host cannot be written")?;
+    Site::new(folder).start(0)
+}
+
 /// Opens a page with this body. Its origin is not that of the lab.
 pub(super) fn open(page: &Page, name: &str, body: &str) -> Outcome {
     let lab = lab()?;

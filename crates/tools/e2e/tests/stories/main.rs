@@ -17,6 +17,7 @@ mod controls;
 mod decks;
 mod earlier_storage;
 mod embed;
+mod embed_control;
 mod embed_mistakes;
 mod essay;
 mod everywhere;
