@@ -42,7 +42,9 @@ pub(super) fn action(id: &'static str, words: &'static str, msg: LectureMsg, on:
 pub fn lecture(lectures: &Lectures, page: &Page) -> Html {
     let on = &page.on;
     let content = if lectures.shows_text { text(lectures, page) } else { list(lectures, page) };
-    let sharing = if lectures.text.is_empty() { None } else { Some(sharing(lectures, on)) };
+    // The lab would refuse the link to a lecture with a problem.
+    let has_link =
+        !lectures.text.is_empty() && lectures.problem.is_none() && browser::home() != Home::Package;
     let problem = |why: String| p("refusal").role("alert").child(why);
     div("lecture stack")
         .id("lecture")
@@ -55,7 +57,7 @@ pub fn lecture(lectures: &Lectures, page: &Page) -> Html {
         .children(problems(lectures).into_iter().map(problem))
         .child(content)
         .child(chooser::removed(lectures, on))
-        .child(sharing)
+        .child(has_link.then(|| sharing(lectures)))
         .child(lectures.probes())
         .into()
 }
@@ -93,6 +95,7 @@ fn buttons(lectures: &Lectures, page: &Page) -> Element {
         None => present.on_click(press(on, Msg::Presentation(PresentationMsg::At(0)))).child(t!("Present")),
     };
     let shows_text = lectures.shows_text;
+    let has_text = !lectures.text.is_empty();
     div("row")
         .child(has_slides.then_some(present))
         .child(
@@ -108,6 +111,10 @@ fn buttons(lectures: &Lectures, page: &Page) -> Element {
             action("lecture-as-text", t!("Edit as text"), LectureMsg::ShowText(!shows_text), on)
                 .class("quiet")
                 .truth("aria-pressed", shows_text),
+        )
+        .child(
+            has_text
+                .then(|| action("lecture-save", t!("Save as a file"), LectureMsg::Save, on).class("quiet")),
         )
 }
 
@@ -251,12 +258,9 @@ pub(super) fn shortened(text: &str) -> String {
     }
 }
 
-fn sharing(lectures: &Lectures, on: &Callback<Msg>) -> Element {
+fn sharing(lectures: &Lectures) -> Element {
     let mut part = section("stack").child(el("h3").child(t!("For your students")));
     match &lectures.link {
-        _ if browser::home() == Home::Package => {}
-        // The lab would refuse this link.
-        _ if lectures.problem.is_some() => {}
         Some(link @ Link::Made(text)) => {
             let copied = copy_field::Props {
                 id: "lecture-link",
@@ -286,5 +290,5 @@ fn sharing(lectures: &Lectures, on: &Callback<Msg>) -> Element {
             part = part.child(p("dim").child(t!("Creating the link…")));
         }
     }
-    part.child(div("row").child(action("lecture-save", t!("Save as a file"), LectureMsg::Save, on)))
+    part
 }

@@ -329,6 +329,7 @@ fn expect_experiment(page: &Page, tab: u32) -> Outcome {
 
 fn change_outage(page: &Page, tab: u32) -> Outcome {
     open_logs(page, "etcd-3", ["m1", "m2", "m3"])?;
+    page.find("#outage-names")?.click()?;
     page.find("#outage-play")?.click()?;
     page.find("#what-if-seeds")?.choose("20 runs")?;
     page.wait_for_text("20 of 20 runs")?;

@@ -103,6 +103,7 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
 fn no_link_is_copied_while_a_new_name_has_an_error() {
     in_each_browser(|page| {
         open_logs(page, "etcd-3", ["m1", "m2", "m3"])?;
+        page.find("#outage-names")?.click()?;
         page.find("#outage-play")?.click()?;
         verdict(page, 1)?;
         page.find("input[aria-label='n1 is']")?.fill("m2")?;
