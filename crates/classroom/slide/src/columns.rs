@@ -1,5 +1,6 @@
 //! Says what each column of a grid is, and writes each line again with only its name, its term and its entries.
 
+use std::fmt::Write as _;
 use std::ops::Range;
 
 use recraft_i18n::t;
@@ -11,8 +12,8 @@ use super::name::Shape;
 use super::reading::Reading;
 use super::row_reader::one_line_for_each_node;
 use super::words::{
-    is_number, looks_like_term, means, means_empty, means_index, means_log, means_names, means_node,
-    means_role, means_state, means_term, words,
+    is_number, looks_like_term, means, means_command, means_committed, means_empty, means_index, means_log,
+    means_names, means_node, means_not_now, means_role, means_state, means_term, words,
 };
 use super::{NODES_MAX, Unreadable, pair};
 
@@ -62,6 +63,18 @@ pub(crate) fn arrange(lines: &mut Vec<Line>, readings: &mut Vec<Reading>) -> Res
     for (place, _) in columns.iter().enumerate().filter(|(_, column)| **column == Column::LeftOut) {
         let cells: Vec<&str> = body.iter().map(|line| line.cell(place)).collect();
         left_out.push(titles.get(place).cloned().unwrap_or_else(|| cells.join(" ")));
+        let title = titles.get(place).map_or("", String::as_str);
+        let is_state = means(title, means_state) || means(title, means_committed);
+        for line in &mut body {
+            let cell = line.cell(place).to_owned();
+            if means(title, means_command) {
+                let _ = write!(line.left_out.cells, "{title} {cell},");
+            } else if !is_state {
+                let _ = write!(line.left_out.cells, "{cell},");
+            } else if !cell.is_empty() && !means(&cell, means_empty) && !means(&cell, means_not_now) {
+                let _ = write!(line.left_out.state, "{} {cell},", title.replace(' ', ""));
+            }
+        }
     }
     if !left_out.is_empty() {
         readings.push(Reading::words_left_out(&left_out.join(", ")));

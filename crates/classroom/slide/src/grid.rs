@@ -2,6 +2,7 @@
 
 use recraft_scenario::typed;
 
+use super::left_out::LeftOut;
 use super::markup::{ESCAPED_BAR, is_rule, without_markup};
 use super::name::Shape;
 use super::reading::Reading;
@@ -40,13 +41,22 @@ pub(crate) struct Line {
     pub(crate) separator: Separator,
     /// Whether a rule sets it apart from the lines below it, as in Markdown.
     pub(crate) is_heading: bool,
+    pub(crate) left_out: LeftOut,
 }
 
 impl Line {
     /// A line that the lab has put together.
     pub(crate) fn made(number: usize, text: String) -> Self {
         let written = text.clone();
-        Self { number, written, text, cells: Vec::new(), separator: Separator::Blanks, is_heading: false }
+        Self {
+            number,
+            written,
+            text,
+            cells: Vec::new(),
+            separator: Separator::Blanks,
+            is_heading: false,
+            left_out: LeftOut::default(),
+        }
     }
 
     /// Whether it has further cells, and all of them are empty.
@@ -171,7 +181,7 @@ fn split(line: &str, number: usize, written: &str, has_borders: bool) -> Line {
     };
     let clean = |text: &str| plain(text).replace(ESCAPED_BAR, "|").trim().to_owned();
     let cells = cells.into_iter().map(|cell| clean(cell).trim_matches('"').to_owned()).collect();
-    Line { number, written: written.into(), text: clean(line), cells, separator, is_heading: false }
+    Line { written: written.into(), cells, separator, ..Line::made(number, clean(line)) }
 }
 
 /// Commas in quotation marks or in brackets are inside a cell.

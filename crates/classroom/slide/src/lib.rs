@@ -17,7 +17,8 @@
 //!    numbers such as `t1`, in a pair or alone.
 //! 3. `row_reader` makes a `row` of the `words` of each line, and `remark` reads the text after its entries. `sheet` joins the
 //!    rows that belong together.
-//! 4. `fit` compares the `name` of each row with the others, and says which rows are logs. `holes` checks their first cells.
+//! 4. `fit` compares the `name` of each row with the others, and says which rows are logs. `holes` checks their first cells,
+//!    and `left_out` checks the words that they lose.
 //! 5. `numbering` counts terms and indexes as the lab does.
 //!
 //! Each guess is a [`Reading`], and a [`Change`] writes the text for another one. `more_nodes` looks for a larger cluster in
@@ -32,6 +33,7 @@ mod grid;
 mod history;
 mod holes;
 mod label;
+mod left_out;
 mod markup;
 mod more_nodes;
 mod name;
@@ -125,6 +127,7 @@ impl Slide {
         slide.name_nodes();
         slide.share_values();
         slide.verdict = slide.search();
+        slide.check_commits()?;
         let least = slide.least_term();
         let is_behind = |row: &Row| (1..least).contains(&row.stage.term);
         if slide.rows.iter().any(|row| row.stage.leads && is_behind(row)) {
@@ -133,6 +136,26 @@ impl Slide {
             slide.readings.push(Reading::SameTerm(least));
         }
         Ok(slide)
+    }
+
+    /// Asks about a word such as “committed” that the lab leaves out, if the logs would get another verdict with it.
+    fn check_commits(&self) -> Result<(), Unreadable> {
+        let counts_from_zero = self.readings.contains(&Reading::IndexesFromZero);
+        let commit = |row: &Row| left_out::highest_commit(row, counts_from_zero).max(row.stage.commit);
+        let Some(first) = self.rows.iter().find(|row| commit(row) > row.stage.commit) else { return Ok(()) };
+        let mut other = self.clone();
+        for row in &mut other.rows {
+            row.stage.commit = commit(row);
+        }
+        other.verdict = other.search();
+        let answer = |slide: &Self| slide.setup(slide.least_term()).ok().map(|_| slide.has_history());
+        if answer(self) == answer(&other) {
+            return Ok(());
+        }
+        let question = t!(
+            "Which entries are committed? Put a bar after the last one, as in 1 1 | 2, and remove the words about it."
+        );
+        Err(first.refuse(question.into()))
     }
 
     fn name_nodes(&mut self) {

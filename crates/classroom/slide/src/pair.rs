@@ -88,7 +88,9 @@ fn pair_at(text: &str, at: usize, letters: Letters) -> Option<Pair> {
 
 fn number(text: &str, letters: Letters) -> Option<(Number, &str)> {
     let (number, rest) = label::number(text)?;
-    if number.can_be_write && letters == Letters::AreKeys { None } else { Some((number, rest)) }
+    // `(terms 1, 1)` is a list.
+    let is_list = text.get(..5).is_some_and(|word| word.eq_ignore_ascii_case("terms"));
+    if is_list || (number.can_be_write && letters == Letters::AreKeys) { None } else { Some((number, rest)) }
 }
 
 /// More signs can join two numbers if a label shows that they are a pair.

@@ -3,6 +3,7 @@
 //! Slides have both orders. Unless a label says which is which, the number that counts up in each log is the index.
 
 use recraft_i18n::t;
+use recraft_protocol::machine::Operation;
 use recraft_protocol::types::Term;
 
 use super::grid::{Line, is_name};
@@ -10,7 +11,7 @@ use super::label::Label;
 use super::pair::{self, Letters, Pair};
 use super::reading::Reading;
 use super::row::{Row, indexes_or_terms};
-use super::words::{Word, is_number, words};
+use super::words::{Word, is_number, is_plain, words};
 use super::{Unreadable, remark, row_reader};
 
 /// Replaces each pair by its term. If both orders fit, `is_swapped` takes the less likely one.
@@ -22,6 +23,9 @@ pub(crate) fn to_terms(
     let letters = meaning_of_letters(lines);
     let mut pairs: Vec<Vec<Pair>> = lines.iter().map(|line| pair::in_line(&line.text, letters)).collect();
     remove_mentions(lines, &mut pairs);
+    if let Some(place) = commands_depend_on_reading(lines, &pairs) {
+        return Err(lines[place].refuse(indexes_or_terms()));
+    }
     let Some(first) = first_log(lines, &pairs) else { return Ok(()) };
     let model = &pairs[first][0];
     let start: Vec<Term> = model.numbers.iter().map(|number| number.value).collect();
@@ -59,10 +63,14 @@ pub(crate) fn to_terms(
         readings.push(Reading::Pairs { is_index_first: index == 0, can_swap });
     } else if can_be_only_indexes(&pairs, start[0]) {
         return Err(lines[first].refuse(indexes_or_terms()));
+    } else if !model.has_label() {
+        readings.push(Reading::TermsWithCommands);
     }
     let mut unknown: Vec<&str> = Vec::new();
     for (line, pairs) in lines.iter_mut().zip(&pairs).filter(|(_, pairs)| fits(pairs, index)) {
         line.text = with_terms(line, pairs, last - index)?;
+        let lost = |pair: &Pair| if loses_words(pair) { pair.command.clone() } else { String::new() };
+        line.left_out.of_pairs = pairs.iter().map(lost).collect();
         unknown.extend(pairs.iter().filter(|pair| loses_words(pair)).map(|pair| pair.command.as_str()));
     }
     if !unknown.is_empty() {
@@ -154,21 +162,55 @@ fn can_be_only_indexes(pairs: &[Vec<Pair>], start: Term) -> bool {
     let has_label = |label| entries().any(|pair| pair.numbers[0].label == Some(label));
     let key = entries().next().and_then(unusual_key);
     let can_hide_term = |pair: &Pair| loses_words(pair) || (key.is_some() && unusual_key(pair) == key);
-    let is_in_doubt = logs().all(|pairs| counts_up(pairs, 0, start)) && entries().all(can_hide_term);
+    let all_count_up = logs().all(|pairs| counts_up(pairs, 0, start));
+    // `(1,e1) (3,e3)` can be a log with a hole, but an index never repeats.
+    let all_rise =
+        logs().all(|pairs| pairs.is_sorted_by(|one, next| one.numbers[0].value < next.numbers[0].value));
+    let has_unknown_label =
+        key.is_some() && entries().all(|pair| loses_words(pair) && unusual_key(pair) == key);
+    let is_in_doubt = (all_count_up && entries().all(can_hide_term)) || (all_rise && has_unknown_label);
     has_label(Label::Index) || (is_in_doubt && !has_label(Label::Term))
 }
 
-/// The `epoch` of `(1, epoch=2)`, which is more likely a label than a key.
+/// The first log, if all pairs can be (index, command) and two commands differ at one index. Such logs can exist, but they
+/// cannot if the numbers are terms.
+fn commands_depend_on_reading(lines: &[Line], pairs: &[Vec<Pair>]) -> Option<usize> {
+    let is_log = |pairs: &Vec<Pair>| !pairs.is_empty() && pairs.iter().all(|pair| pair.numbers.len() == 1);
+    let logs = || pairs.iter().filter(|pairs| is_log(pairs));
+    let longest = logs().max_by_key(|pairs| pairs.len())?;
+    let start = longest[0].numbers[0].value;
+    let can_be_indexes = logs().all(|pairs| counts_up(pairs, 0, start) && !pairs.iter().any(Pair::has_label));
+    let differ = |(one, other): (&Pair, &Pair)| operation(one) != operation(other);
+    let is_in_doubt = can_be_indexes && logs().any(|pairs| pairs.iter().zip(longest).any(differ));
+    let shows_terms = |(line, pairs): (&Line, &Vec<Pair>)| {
+        let is_plain_log = |row: Row| row.stage.log.len() > 1 && !row.counts_up() && row.fault().is_none();
+        pairs.is_empty() && row_reader::read(line).is_some_and(is_plain_log)
+    };
+    if is_in_doubt && !lines.iter().zip(pairs).any(shows_terms) {
+        pairs.iter().position(is_log)
+    } else {
+        None
+    }
+}
+
+/// The `epoch` of `(1, epoch=2)` or the `e` of `(1,e2)`, which is more likely a label than a key or the name of a command.
 fn unusual_key(pair: &Pair) -> Option<&str> {
-    let (key, value) = pair.command.split_once('=')?;
-    let key = key.trim_end_matches([' ', ':']);
-    let is_usual = matches!(key.to_lowercase().as_str(), "x" | "y" | "z" | "a" | "b" | "c" | "k" | "v");
-    if is_number(value.trim()) && !is_usual { Some(key) } else { None }
+    let before_number = pair.command.trim_end_matches(|c: char| c.is_ascii_digit());
+    let key = before_number.trim_end_matches([' ', ':', '=']);
+    let is_usual = matches!(
+        key.to_lowercase().as_str(),
+        "x" | "y" | "z" | "a" | "b" | "c" | "k" | "v" | "cmd" | "command" | "op" | "set" | "put" | "add"
+    );
+    let is_label = before_number.len() < pair.command.len() && is_plain(key);
+    if is_label && !is_usual { Some(key) } else { None }
+}
+
+fn operation(pair: &Pair) -> Option<Operation> {
+    words(&format!("1({})", pair.command)).first()?.operation()
 }
 
 fn loses_words(pair: &Pair) -> bool {
-    let entry = format!("1({})", pair.command);
-    !pair.command.is_empty() && words(&entry).first().is_none_or(|entry| entry.operation().is_none())
+    !pair.command.is_empty() && operation(pair).is_none()
 }
 
 /// The text of a line, with each pair replaced by its number at this place.
@@ -183,7 +225,7 @@ fn with_terms(line: &Line, pairs: &[Pair], place: usize) -> Result<String, Unrea
     }
     for pair in pairs {
         let gap = &line.text[from..pair.bytes.start];
-        if !words(gap).is_empty() {
+        if !words(gap).is_empty() || remark::has_sign(gap) {
             text.push(' ');
             text.push_str(gap);
         }

@@ -68,6 +68,8 @@ pub enum Reading {
         is_index_first: bool,
         can_swap: bool,
     },
+    /// `(1, x←3)` has a term, and not an index.
+    TermsWithCommands,
     /// `112` is three entries.
     Digits,
     /// `12` is one entry.
@@ -134,6 +136,7 @@ impl Reading {
             }
             Self::Pairs { is_index_first: true, .. } => t!("Each pair is read as (index, term).").into(),
             Self::Pairs { is_index_first: false, .. } => t!("Each pair is read as (term, index).").into(),
+            Self::TermsWithCommands => t!("Each pair is read as (term, command).").into(),
             Self::Digits => t!("Each digit is read as one term.").into(),
             Self::WholeNumbers => t!("Each number is read as one term.").into(),
             Self::StartsAt(index) => {

@@ -6,9 +6,11 @@
 use recraft_i18n::t;
 
 use super::label;
-use super::row::Row;
+use super::row::{Row, indexes_or_terms};
 use super::row_reader::read_text;
-use super::words::{Word, means_down, means_leader, means_log, means_role, means_term, words};
+use super::words::{
+    Word, means_down, means_index, means_leader, means_log, means_not_now, means_role, means_term, words,
+};
 
 /// A longer sign comes before a shorter one with which it begins.
 const SIGNS: [&str; 9] = ["←", "⟵", "⇐", "<--", "<-", "<=", "//", "-- ", "- "];
@@ -111,12 +113,32 @@ fn with_remark(entries: &str, remark: &str, name: &str) -> Option<Row> {
     let mut row = read_text(&text)?;
     row.remark_after_entries = left_out.join(", ");
     if is_in_doubt {
-        let question = t!(
-            "Is this node the leader, or is it down? Write only “leader” or “down” after its entries, or put a # before the remark."
-        );
-        row.flaw = Some(question.into());
+        row.flaw = Some(which_role());
+    } else if lists_terms(remark, &row) {
+        row.flaw = Some(indexes_or_terms());
     }
     Some(row)
+}
+
+pub(crate) fn which_role() -> String {
+    t!("Is this node the leader, or is it down? Write only “leader” or “down” after its entries, or put a # before the remark.").into()
+}
+
+/// Whether the numbers of this row can be indexes whose terms are in the text, as in `1 2 3 // terms 1 1 2`.
+pub(crate) fn lists_terms(text: &str, row: &Row) -> bool {
+    let words = words(text);
+    let says = |meaning| words.iter().any(|word| word.means(meaning));
+    let log = &row.stage.log;
+    let counts = log.len() > 1 && log.windows(2).all(|two| two[0].term.checked_add(1) == Some(two[1].term));
+    let can_be_terms = |list: &[Word<'_>]| {
+        // Words such as `e1` can be names or commands, unless one repeats.
+        let are_numbers =
+            list.iter().all(Word::can_be_entry) || list.windows(2).any(|two| two[0].text == two[1].text);
+        are_numbers && list.len() > 1 && (says(means_term) || (list.len() == log.len() && !says(means_index)))
+    };
+    let ends_list =
+        |word: &Word<'_>| !word.can_be_entry() && !word.text.ends_with(|c: char| c.is_ascii_digit());
+    counts && row.labelled_terms == 0 && words.split(ends_list).any(can_be_terms)
 }
 
 /// The words that add nothing to the role in “is the current leader”.
@@ -130,11 +152,4 @@ fn hints_at_role(word: &str) -> bool {
     means_leader(word)
         || means_down(word)
         || matches!(word, "leads" | "elected" | "crashes" | "stopped" | "lidera" | "elegido")
-}
-
-/// The words that show that a node does not have a role now, as in “old leader” and “can become leader”.
-fn means_not_now(word: &str) -> bool {
-    matches!(word, "old" | "former" | "previous" | "was" | "not" | "can" | "cannot" | "could" | "will")
-        || matches!(word, "antiguo" | "anterior" | "era" | "fue" | "no" | "puede")
-        || matches!(word, "旧" | "前" | "原" | "不是" | "曾是")
 }

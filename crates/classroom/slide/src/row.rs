@@ -5,6 +5,7 @@ use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{Index, Term};
 use recraft_sim::stage::{NodeStage, STAGED_ENTRIES_MAX, StagedEntry};
 
+use super::left_out::LeftOut;
 use super::name::{self, Shape};
 use super::words::is_plain;
 use super::{LEADER, TERM_MAX, Unreadable, correction};
@@ -58,6 +59,11 @@ pub(crate) struct Row {
     pub(crate) remarks: Vec<String>,
     /// The part of the text after its entries that means nothing to the lab.
     pub(crate) remark_after_entries: String,
+    pub(crate) left_out: LeftOut,
+    /// Whether an entry follows an arrow to the left, which can link two entries or begin a remark.
+    pub(crate) has_entry_after_arrow: bool,
+    /// Whether an entry is not linked to the one before it by such an arrow.
+    pub(crate) has_unlinked_entry: bool,
     /// How many of its entries are written like `T2`.
     pub(crate) labelled_terms: usize,
     /// The first word that is wrong in a log, as a whole sentence.
@@ -126,6 +132,10 @@ impl Row {
         if rest.stage.commit > 0 {
             self.stage.commit = self.stage.log.len() as Index + rest.stage.commit;
         }
+        self.left_out.of_pairs.resize(self.stage.log.len(), String::new());
+        self.left_out.of_pairs.extend_from_slice(&rest.left_out.of_pairs);
+        self.has_entry_after_arrow |= rest.has_entry_after_arrow;
+        self.has_unlinked_entry |= rest.has_unlinked_entry;
         self.stage.log.extend_from_slice(&rest.stage.log);
         self.labelled_terms += rest.labelled_terms;
         self.has_ended |= rest.has_ended;
@@ -161,6 +171,11 @@ impl Row {
         }
     }
 
+    /// Whether only some of its entries are written like `T2`.
+    pub(crate) fn mixes_labels(&self) -> bool {
+        (1..self.stage.log.len()).contains(&self.labelled_terms)
+    }
+
     /// Whether its only entry is probably several terms without spaces.
     pub(crate) fn is_glued(&self) -> bool {
         let Some(Digits { text, is_whole: false }) = &self.digits else { return false };
@@ -176,7 +191,7 @@ impl Row {
             return Some(t!("This line has no entries. If the log is empty, write “empty”.").into());
         }
         // In `1 t1 2 t3`, some of the numbers are not terms.
-        if (1..self.stage.log.len()).contains(&self.labelled_terms) {
+        if self.mixes_labels() {
             return Some(indexes_or_terms());
         }
         if self.is_glued() {

@@ -23,7 +23,13 @@ pub(crate) fn read(line: &Line) -> Option<Row> {
         row = remark::read(&line.text, last_cell).unwrap_or(row);
     }
     let has_blank_cells = row.stage.log.is_empty() && line.has_only_first_cell();
-    Some(Row { line: line.number, written: line.written.clone(), has_blank_cells, ..row })
+    Some(Row {
+        line: line.number,
+        written: line.written.clone(),
+        has_blank_cells,
+        left_out: line.left_out.clone(),
+        ..row
+    })
 }
 
 /// The row of a text that has no remark after its entries.
@@ -42,7 +48,13 @@ pub(crate) fn read_text(text: &str) -> Option<Row> {
             words.extend_from_slice(phrase);
         }
     }
-    let mut reader = Reader { row: Row::default(), rest: &words, name: Vec::new(), name_has_ended: false };
+    let mut reader = Reader {
+        row: Row::default(),
+        rest: &words,
+        name: Vec::new(),
+        name_has_ended: false,
+        has_arrow: false,
+    };
     if has_several_lists(&words) {
         reader.row.flaw = Some(one_line_for_each_node());
     }
@@ -102,11 +114,14 @@ struct Reader<'a> {
     rest: &'a [Word<'a>],
     name: Vec<String>,
     name_has_ended: bool,
+    /// Whether an arrow to the left has followed the last entry.
+    has_arrow: bool,
 }
 
 impl Reader<'_> {
     fn take(&mut self, word: &Word<'_>) -> Result<(), String> {
         let is_label = !self.row.has_log();
+        self.has_arrow |= word.follows_arrow && !is_label;
         if is_label && matches!(word.preceded_by, Some(':' | '=')) {
             self.row.has_colon = true;
         }
@@ -312,6 +327,10 @@ impl Reader<'_> {
         if word.followed_by == Some(':') {
             return Err(not_a_term(&format!("{}:", word.text)));
         }
+        self.row.has_entry_after_arrow |= std::mem::take(&mut self.has_arrow);
+        // No arrow links the first entry, or the one after a bar.
+        let is_first = self.row.stage.log.len() as Index == self.row.stage.commit;
+        self.row.has_unlinked_entry |= !is_first && !word.follows_arrow;
         self.row.digits = None;
         if word.brackets.is_none() && Digits::can_be_terms(word.text) && is_number(word.text) {
             self.row.digits =

@@ -7,9 +7,11 @@ use super::grid::{self, Line};
 use super::markup::error_cell;
 use super::name::Shape;
 use super::reading::Reading;
-use super::row::{Part, Row, indexes_or_terms};
-use super::words::{is_number, words};
-use super::{NODES_MAX, Unreadable, columns, correction, fit, holes, pairs, remark, row_reader, stacked};
+use super::row::{Part, Row};
+use super::words::is_number;
+use super::{
+    NODES_MAX, Unreadable, columns, correction, fit, holes, left_out, pairs, remark, row_reader, stacked,
+};
 
 /// The most rows and columns. A table can have one of them for each of 1,000 entries, and text around it.
 const GRID_MAX: usize = 2_500;
@@ -68,8 +70,9 @@ impl Sheet {
             found.into_iter().filter(|it| !(has_made_indexes && matches!(it, Reading::Indexes { .. }))),
         );
         sheet.find_glued_digits();
+        sheet.check_arrows()?;
         sheet.check_logs()?;
-        sheet.check_counting_logs()?;
+        left_out::check(&sheet.rows)?;
         let guesses = holes::check_first_cells(&sheet, &lines)?;
         sheet.readings.extend(guesses);
         Ok(sheet)
@@ -232,23 +235,20 @@ impl Sheet {
         Ok(())
     }
 
-    /// If each log is 1, 2, 3 and so on, and loses one word or number for each entry, the lab has probably read the indexes.
-    fn check_counting_logs(&self) -> Result<(), Unreadable> {
-        let Some(first) = self.logs().find(|row| row.stage.log.len() > 1) else { return Ok(()) };
-        for (place, row) in self.rows.iter().enumerate().filter(|(_, row)| row.part == Part::Log) {
-            let entries = row.stage.log.len();
-            let counts = row.stage.log.iter().zip(1..).all(|(entry, index)| entry.term == index);
-            let loses_row = self
-                .rows
-                .get(place + 1)
-                .is_some_and(|below| below.part == Part::LeftOut && below.stage.log.len() == entries);
-            let loses_remark =
-                !remark::has_sign(&row.written) && words(&row.remark_after_entries).len() == entries;
-            if !counts || row.labelled_terms > 0 || !(loses_row || loses_remark) {
-                return Ok(());
-            }
+    /// An arrow links entries only if all entries of the table are linked. Otherwise, it can begin a remark: `1 1 ← 2`.
+    fn check_arrows(&self) -> Result<(), Unreadable> {
+        let is_chain = !self.logs().any(|row| row.has_unlinked_entry || row.mixes_labels());
+        let Some(row) = self.logs().find(|row| !is_chain && row.has_entry_after_arrow && row.flaw.is_none())
+        else {
+            return Ok(());
+        };
+        // In `← T3 leader`, the node can be the leader now, or it was the leader in that term.
+        if row.labelled_terms > 0 && (row.stage.leads || row.is_down) {
+            return Err(row.refuse(remark::which_role()));
         }
-        Err(first.refuse(indexes_or_terms()))
+        let question =
+            t!("Is the number after the arrow an entry or a remark? Remove the arrow, or put a # before it.");
+        Err(row.refuse(question.into()))
     }
 }
 

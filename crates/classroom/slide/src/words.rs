@@ -23,6 +23,8 @@ pub(crate) struct Word<'a> {
     pub(crate) followed_by: Option<char>,
     /// Whether it stands in round brackets.
     pub(crate) is_enclosed: bool,
+    /// Whether an arrow to the left is before it.
+    pub(crate) follows_arrow: bool,
 }
 
 const fn is_padding(c: char) -> bool {
@@ -36,6 +38,7 @@ fn separates(c: char) -> bool {
 pub(crate) fn words(mut line: &str) -> Vec<Word<'_>> {
     let mut words = Vec::new();
     let mut is_enclosed = false;
+    let mut follows_arrow = false;
     loop {
         let (gap, rest) = line.split_at(line.find(|c| !separates(c)).unwrap_or(line.len()));
         if rest.is_empty() {
@@ -46,8 +49,10 @@ pub(crate) fn words(mut line: &str) -> Vec<Word<'_>> {
         }
         let (text, rest) = rest.split_at(length_of_word(rest));
         line = rest;
+        follows_arrow |= gap.contains(['←', '⟵', '\u{f0df}']) || gap.contains("<=");
         // This dash is the end of an arrow.
         if text == "-" && gap.ends_with('<') {
+            follows_arrow = true;
             continue;
         }
         let mut brackets = None;
@@ -67,7 +72,8 @@ pub(crate) fn words(mut line: &str) -> Vec<Word<'_>> {
         }
         let preceded_by = gap.chars().rfind(|&c| !is_padding(c));
         let followed_by = line.chars().find(|&c| !is_padding(c));
-        words.push(Word { text, brackets, value, preceded_by, followed_by, is_enclosed });
+        words.push(Word { text, brackets, value, preceded_by, followed_by, is_enclosed, follows_arrow });
+        follows_arrow = false;
     }
 }
 
@@ -187,6 +193,24 @@ pub(crate) fn means_term(word: &str) -> bool {
 pub(crate) fn means_state(word: &str) -> bool {
     let is_index = matches!(word, "commit" | "commitindex" | "lastapplied" | "nextindex" | "matchindex");
     is_index || means_term(word) || matches!(word, "vote" | "votedfor" | "role" | "state")
+}
+
+pub(crate) fn means_command(word: &str) -> bool {
+    matches!(word.trim_end_matches('s'), "command" | "cmd" | "op" | "operation" | "comando" | "命令")
+}
+
+/// Whether the word says that entries are committed. A node applies only such entries.
+pub(crate) fn means_committed(word: &str) -> bool {
+    let starts = ["commit", "applied", "lastapplied", "confirmad", "comprometid", "aplicad"];
+    let is_chinese = word.contains("提交") && !word.contains(['未', '不', '没']);
+    is_chinese || starts.iter().any(|start| word.starts_with(start))
+}
+
+/// The words that show that something is not so now, as in “old leader”, “can become leader” and “not committed”.
+pub(crate) fn means_not_now(word: &str) -> bool {
+    matches!(word, "old" | "former" | "previous" | "was" | "not" | "can" | "cannot" | "could" | "will")
+        || matches!(word, "antiguo" | "anterior" | "era" | "fue" | "no" | "puede")
+        || matches!(word, "旧" | "前" | "原" | "不是" | "曾是")
 }
 
 /// `Current term` means the same as `currentTerm`.

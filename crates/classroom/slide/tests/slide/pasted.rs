@@ -139,7 +139,13 @@ fn in_each_form_a_crown_and_a_further_node_change_nothing_else() {
             assert_eq!(crowned.leader(), leader, "{}\n{text}", form.name);
             assert_eq!(logs(&crowned).replace(" leader", ""), without_crown, "{}\n{text}", form.name);
         }
-        let larger = Change::AddNodes(vec!["n9: empty".into()]).applied_to(form.text);
+        let mut larger = Change::AddNodes(vec!["n9: empty".into()]).applied_to(form.text);
+        // An empty log can take the majority from an entry that a column calls committed. A copy of the first log does not.
+        if logs_of(&larger).contains("Which entries are committed?") {
+            let terms = slide.before_election(1).stage.values().next().expect("a node").log.clone();
+            let terms: Vec<String> = terms.iter().map(|entry| entry.term.to_string()).collect();
+            larger = Change::AddNodes(vec![format!("n9: {}", terms.join(" "))]).applied_to(form.text);
+        }
         assert!(logs_of(&larger).starts_with(&format!("{} / n9:", logs(&slide))), "{}\n{larger}", form.name);
     }
 }
@@ -165,7 +171,7 @@ fn a_click_keeps_a_column_that_is_left_out_as_a_comment() {
     let crowned = Change::Crown(Some(NodeId(2))).applied_to(votes);
     assert_eq!(crowned, votes.replace("S2,1 1,S1", "S2: 1 1 leader # S2,1 1,S1"));
 
-    let table = "| Server | 1 | 2 | commitIndex |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | 1 |";
+    let table = "| Server | 1 | 2 | commitIndex |\n|---|---|---|---|\n| S1 | 1 | 1 | 1 |\n| S2 | 1 | | 1 |";
     let readings = Slide::read(table).expect(table).readings;
     let [_, Reading::Indexes { at, .. }] = readings[..] else { panic!("{readings:?}") };
     let taken_in = Change::AsLog(at).applied_to(table);
