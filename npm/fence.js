@@ -22,8 +22,8 @@ const CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "cloc
 const NAMES = [...ATTRIBUTES, ...FOR_PICTURES, "text"];
 const FLAGS = ["autoplay", "play", "sandbox"];
 const OPTION = /([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?/g;
-/** The start of a task, up to the line `solution`, and the rest. A node can have the name `task`, so a quotation mark must follow it. */
-const SOLUTION = /(^[^\w\n#]*task[^\S\n]*[^\w\s-].*?\n)[^\w\n#]*solution.*/ims;
+/** A challenge, from `your move` and `allow` to `end`, or else the line `solution` with the rest of the text. */
+const SOLUTION = /(^[^\n#"“„«「]*your\s+move[^\n]*\n(?:[^\w#]|#[^\n]*\n)*allow\b.*?^[^\w\n#]*end\b)|^[^\w\n#]*solution\b.*/gims;
 
 /**
  * A scenario without the solution of its task, which must not be in a published page.

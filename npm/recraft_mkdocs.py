@@ -46,8 +46,8 @@ FOR_PICTURES = ["animate", "from", "to"]
 CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools", "none"]
 NAMES = [*ATTRIBUTES, *FOR_PICTURES, "text"]
 OPTION = re.compile(r"""([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?""")
-# The start of a task, up to the line `solution`, and the rest, which must not be published. fence.js has the same pattern.
-SOLUTION = re.compile(r"(^[^\w\n#]*task[^\S\n]*[^\w\s-].*?\n)[^\w\n#]*solution.*", re.IGNORECASE | re.MULTILINE | re.DOTALL)
+# A challenge, or else the line `solution` with the rest of the text, which must not be published. fence.js has the same pattern.
+SOLUTION = re.compile(r"""(?ims)(^[^\n#"“„«「]*your\s+move[^\n]*\n(?:[^\w#]|#[^\n]*\n)*allow\b.*?^[^\w\n#]*end\b)|^[^\w\n#]*solution\b.*""")
 
 log = logging.getLogger("mkdocs.plugins.recraft")
 

@@ -48,6 +48,12 @@ fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
             return Ok(Verdict::Failed);
         }
     };
+    for line in &document.solutions {
+        eprintln!(
+            "{}:{line}: warning: this block has the solution of a task, which every reader of this file can see. Keep the solution in another file",
+            path.display()
+        );
+    }
     let folder = path.parent().unwrap_or(Path::new("")).join(&options.pictures);
     let is_outdated = |file: &Path, content: &str| !fs::read_to_string(file).is_ok_and(|old| old == content);
     let mut pictures = document.pictures;

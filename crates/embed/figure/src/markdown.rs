@@ -23,6 +23,8 @@ pub struct Document {
     pub text: String,
     /// The names and contents of its pictures.
     pub pictures: Vec<(String, String)>,
+    /// The lines of the blocks whose comment keeps the solution of a task. The comment is the author's only copy.
+    pub solutions: Vec<usize>,
 }
 
 impl Document {
@@ -47,6 +49,9 @@ impl Document {
         let report = &told.report;
         if block.text.contains("-->") {
             return Err("a scenario in a Markdown file cannot contain `-->`".into());
+        }
+        if told.scenario.task.as_ref().is_some_and(|task| task.solution_line.is_some()) {
+            self.solutions.push(block.line);
         }
         let title = told.title();
         let end_us = report.world.now_us();
@@ -246,7 +251,7 @@ mod tests {
             "<!-- recraft: legend -->\n\n<!--\nA comment.\n-->\n\nText.\n".into(),
             TEXT.replace("at=300ms", "text"),
         ] {
-            assert_eq!(document(&text).unwrap(), Document { text, pictures: Vec::new() });
+            assert_eq!(document(&text).unwrap(), Document { text, ..Document::default() });
         }
     }
 }

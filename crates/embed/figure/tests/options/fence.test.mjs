@@ -39,9 +39,15 @@ test("Docusaurus compiles a page without the solutions of its figures", () => {
   assert.equal(withoutSolutions(page), quoted("recraft", "> \n> \n") + quoted("recraft text", solution) + quoted("sh", solution));
 });
 
+test("Docusaurus reads the content of an mdx-code-block as Markdown", () => {
+  /** @param {string} solution */
+  const page = (solution) => `~~~~mdx-code-block\n~~~recraft\ntask "Stop n1"\n${solution}~~~\n~~~~\n`.replaceAll("~", "`");
+  assert.equal(withoutSolutions(page("solution\ncrash n1\n")), page("\n\n"));
+});
+
 test("the hook for Hugo has the pattern of fence.js", () => {
   /** @param {string} file */
   const read = (file) => readFileSync(new URL(`../../../../../npm/${file}`, import.meta.url), "utf8");
-  const [, pattern, flags] = /const SOLUTION = \/(.*)\/(\w+);/.exec(read("fence.js"));
+  const [, pattern, flags] = /const SOLUTION = \/(.*)\/g(\w+);/.exec(read("fence.js"));
   assert.ok(read("hugo/render-codeblock-recraft.html").includes(`replaceRE \`(?${flags})${pattern}\` "$1" $.Inner`));
 });

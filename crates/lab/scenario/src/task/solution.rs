@@ -4,21 +4,33 @@
 
 use crate::typed::{self, Plain};
 
-/// The text of a scenario up to the line `solution` of its task. A challenge keeps its solution, because **Show me** plays it.
+/// The text of a scenario up to the first line `solution` outside a challenge. A challenge keeps its solution, because **Show me** plays it.
 ///
-/// This does not parse the text, so an error elsewhere in it cannot publish the solution.
+/// This does not parse the text, so an error in it, even in the line `task`, does not publish the solution.
 #[must_use]
 pub fn without_solution(text: &str) -> String {
     let lines = typed::lines(text);
-    let mut is_in_task = false;
+    let mut statements = Vec::new();
     for (index, line) in lines.iter().enumerate() {
-        let plain = Plain::of(line).text.trim_start().to_ascii_lowercase();
-        if is_in_task && plain.starts_with("solution") {
-            return lines[..index].join("\n").trim_end().to_owned() + "\n";
+        let plain = Plain::of(line).text.to_ascii_lowercase();
+        let keywords = plain.split(['"', '#']).next().unwrap_or_default();
+        let words: Vec<String> =
+            keywords.split([' ', ':']).filter(|word| !word.is_empty()).map(str::to_owned).collect();
+        if !words.is_empty() {
+            statements.push((index, words));
         }
-        // A node can have the name `task`, too.
-        is_in_task |=
-            plain.strip_prefix("task").is_some_and(|rest| rest.trim_start().starts_with(['"', '\'', ':']));
+    }
+    let last_end = statements.iter().rfind(|(_, words)| words[0] == "end").map_or(0, |(index, _)| *index);
+    let mut follows_move = false;
+    let mut is_in_challenge = false;
+    for (index, words) in &statements {
+        match words[0].as_str() {
+            "allow" if follows_move && *index < last_end => is_in_challenge = true,
+            "end" => is_in_challenge = false,
+            "solution" if !is_in_challenge => return lines[..*index].join("\n").trim_end().to_owned() + "\n",
+            _ => {}
+        }
+        follows_move = words.windows(2).any(|pair| pair == ["your", "move"]);
     }
     text.to_owned()
 }
