@@ -21,7 +21,7 @@ recraft-lab copy FOLDER     copy the lab into a folder of your site, such as sta
   --figures         copy only what figures need: their script and the simulator
   --films           copy only what films need, without the simulator
   --simulator URL   with --films: load the simulator from the lab at this URL
-  --force           copy into a folder that contains other files. They are never replaced
+  --force           copy into a folder that contains other files, without replacing them
 
 recraft-lab film FILE       draw a scenario as a film, and print the element for your page. FILE can be a name from the library
   --size SIZE       small, medium (default) or large

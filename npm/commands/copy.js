@@ -51,6 +51,8 @@ const isPublishedByHugo = (folder) => {
 /** Whether an earlier copy of the lab can have written this file. The folder may also have only the script. @param {string} folder @param {string} path */
 const isOfEarlierCopy = (folder, path) => {
   if (!existsSync(join(folder, SCRIPT))) return false;
+  // The site can have got a first page of its own since then.
+  if (path === "index.html") return readFileSync(join(folder, path), "utf8").includes("boot.js");
   return existsSync(join(folder, "boot.js")) || [SCRIPT, MKDOCS_HOOK].includes(path);
 };
 

@@ -178,9 +178,7 @@ fn mistake(text: &str) -> Result<AnyMistake, String> {
 const ENOUGH: u64 = 10;
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
-    if let Some(path) = &options.report {
-        output::check(path, FileKind::Json, &output::paths(&options.rules))?;
-    }
+    output::check_all(&[(&options.report, FileKind::Json)], &output::paths(&options.rules))?;
     interrupt::listen();
     let began = Instant::now();
     let cores = std::thread::available_parallelism().map_or(1, |cores| cores.get() as u64);

@@ -69,14 +69,8 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     if (options.trace.is_some() || options.run_file.is_some()) && options.files.len() > 1 {
         return Err("--trace and --run-file write one run. Name only one scenario".into());
     }
-    for (path, kind) in [(&options.trace, FileKind::JsonLines), (&options.run_file, FileKind::Json)] {
-        if let Some(path) = path {
-            output::check(path, kind, &output::paths(&options.files))?;
-        }
-    }
-    if options.trace.is_some() && options.trace == options.run_file {
-        return Err("--trace and --run-file write two files. Name one for each".into());
-    }
+    let outputs = [(&options.trace, FileKind::JsonLines), (&options.run_file, FileKind::Json)];
+    output::check_all(&outputs, &output::paths(&options.files))?;
     interrupt::listen();
     let mut verdict = Verdict::Held;
     let mut held = 0;
@@ -184,7 +178,8 @@ fn words(name: &str, scenario: &Scenario, report: &Report, quiet: bool) -> Strin
     }
     let verdict = if report.passed() { "passed" } else { "FAILED" };
     let end = time_text(report.world.now_us());
-    let _ = writeln!(out, "{name}: {verdict} ({expectations} expectations, {end}{violated})");
+    let plural = if expectations == 1 { "" } else { "s" };
+    let _ = writeln!(out, "{name}: {verdict} ({expectations} expectation{plural}, {end}{violated})");
     out
 }
 

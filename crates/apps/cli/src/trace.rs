@@ -67,12 +67,7 @@ pub(crate) struct Options {
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     let inputs = paths(&options.files);
-    for path in options.picture.iter().chain(&options.timeline) {
-        output::check(path, FileKind::Svg, &inputs)?;
-    }
-    if options.picture.is_some() && options.picture == options.timeline {
-        return Err("--picture and --timeline draw two pictures. Name a file for each".into());
-    }
+    output::check_all(&[(&options.picture, FileKind::Svg), (&options.timeline, FileKind::Svg)], &inputs)?;
     let mut texts = Vec::new();
     for path in &options.files {
         let name = path.display().to_string();

@@ -117,7 +117,9 @@ test("no command replaces a file of the user", () => {
   assert.match(lab("copy", join(PACKAGE, "page"), "--figures").stderr, /the package's own lab/);
 
   lab("copy", "lab", "--figures");
-  write("lab/index.html", "An earlier version");
+  write("lab/index.html", "Mine");
+  assert.deepEqual([lab("copy", "lab").status, read("lab/index.html")], [2, "Mine"]);
+  write("lab/index.html", '<script src="./boot.js"></script> An earlier version');
   assert.equal(lab("copy", "lab").status, 0);
   assert.equal(read("lab/index.html"), read(join(PACKAGE, "page/index.html")));
 });

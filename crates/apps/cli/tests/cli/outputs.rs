@@ -140,14 +140,17 @@ fn no_option_replaces_an_input_even_if_it_is_of_its_kind() {
         folder.assert_keeps(line, name, "is an input");
     }
     folder.assert_keeps("trace --timeline m1.log.gz m2.log.gz", "m1.log.gz", "is not a .svg file");
+    folder.assert_keeps("trace m1.log.gz --picture a.svg --timeline ./a.svg", "a.svg", "two options write");
 }
 
 #[test]
 #[cfg(unix)]
-fn a_symbolic_link_does_not_hide_its_target_and_a_device_can_be_written() {
+fn a_link_does_not_hide_its_target_and_a_device_can_be_written() {
     let folder = Folder::new("outputs-links");
     std::os::unix::fs::symlink("m1.log.gz", folder.0.join("link.svg")).unwrap();
     folder.assert_keeps("render task.scenario -o link.svg", "m1.log.gz", "is not a .svg file");
+    fs::hard_link(folder.0.join("task.scenario"), folder.0.join("hard.svg")).unwrap();
+    folder.assert_keeps("render task.scenario -o hard.svg", "task.scenario", "is an input");
     assert!(folder.succeed("render task.scenario -o /dev/stdout").starts_with("<svg"));
 }
 
@@ -165,7 +168,7 @@ fn with_links_unpacked(text: &str) -> String {
 fn no_export_contains_the_solution_of_a_task() {
     let folder = Folder::new("outputs-secrets");
     folder.write("page.md", &format!("```recraft\n{TASK}```\n"));
-    folder.succeed("markdown page.md");
+    assert!(err(&folder.run("markdown page.md")).starts_with("page.md:1: warning: "));
     let page = folder.text("page.md");
     let (source, figure) = page.split_once("-->").unwrap();
     assert!(source.contains("SECRET"), "the author's own file keeps it");
