@@ -4,12 +4,11 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
-use recraft_scenario::model::{EditionSource, Scenario, Who};
+use recraft_scenario::model::{Scenario, Who};
 use recraft_scenario::moves::{Review, review};
 use recraft_scenario::task::{Task, earlier_edition_of_solution, needs_no_action, solve};
-use recraft_scenario::{errors_in_other_parts, play};
+use recraft_scenario::{play, variants};
 
 use crate::files::{Bad, complain, load_whole, print};
 use crate::verdict::{Verdict, advise_edition};
@@ -47,7 +46,8 @@ pub(crate) fn run(options: &Options) -> Verdict {
             if failures.is_empty() {
                 return Verdict::Held;
             }
-            advise_edition(path, earlier_edition_of_moves(&scenario));
+            let works = |earlier: &Scenario| play(earlier).passed() && review(earlier).failures.is_empty();
+            advise_edition(path, scenario.earlier_edition_where(works));
             Verdict::Failed
         }
         Err(bad) => complain(path, &bad),
@@ -62,20 +62,8 @@ pub(crate) fn run(options: &Options) -> Verdict {
 /// Loads a scenario, and also reads the parts of `one of` that its seed does not choose.
 fn load_all_parts(path: &Path) -> Result<Scenario, Bad> {
     let scenario = load_whole(path)?;
-    let errors = errors_in_other_parts(&scenario.text);
-    if errors.is_empty() { Ok(scenario) } else { Err(Bad::Text(errors)) }
-}
-
-/// The latest earlier edition in which a scenario passes and its challenges can be won, unless it names its edition.
-fn earlier_edition_of_moves(scenario: &Scenario) -> Option<Edition> {
-    if scenario.edition_source == EditionSource::Line {
-        return None;
-    }
-    let mut editions = scenario.setup.edition.earlier();
-    editions.find(|edition| {
-        let earlier = scenario.in_edition(*edition);
-        play(&earlier).passed() && review(&earlier).failures.is_empty()
-    })
+    variants(&scenario.text).map_err(Bad::Text)?;
+    Ok(scenario)
 }
 
 /// Warns if a goal depends on a certain node that neither the task nor the goal mentions. Then a right solution with

@@ -2,42 +2,44 @@
 
 use std::cell::Cell;
 
+use recraft_explain::words::violations;
 use recraft_i18n::punctuation::without_full_stop;
-use recraft_i18n::t;
+use recraft_i18n::{NUMBERS, t};
 use recraft_protocol::edition::Edition;
 use recraft_scenario::model::Scenario;
 use recraft_scenario::moves::review;
 use recraft_scenario::player::{Player, Told};
 use recraft_scenario::task::{earlier_edition_of_solution, needs_no_action, solve};
-use recraft_scenario::{
-    Report, Warning, edition_advice, errors_in_other_parts, parse, play_in_its_edition, typed,
-};
+use recraft_scenario::{Report, Warning, edition_advice, parse, play_in_its_edition, typed, variants};
+use recraft_sim::order::Order as _;
 
 use crate::ask::{Answer, Flaw};
 use crate::serve::flaws;
 
 pub(crate) fn check(text: &str) -> Answer {
-    let scenario = match parse(text) {
-        Ok(scenario) => scenario,
+    let (scenario, variants) = match parse(text).and_then(|scenario| Ok((scenario, variants(text)?))) {
+        Ok(read) => read,
         Err(errors) => return Answer::Checked(flaws(errors)),
     };
-    let errors = errors_in_other_parts(text);
-    if !errors.is_empty() {
-        return Answer::Checked(flaws(errors));
-    }
     let mut warnings = scenario.warnings.clone();
-    // These do not stop the author from playing the scenario, because the run shows best why a line fails.
-    let mut found = match trial(&scenario) {
-        Trial::TooLong { failures } => failures,
-        Trial::Short => {
-            let found = Failings::of(&scenario, &play_in_its_edition(&scenario)).flaws;
-            let review = review(&scenario);
-            let is_new = |failure: &Warning| found.iter().all(|flaw| flaw.what != failure.what);
-            let failures = review.failures.into_iter().filter(is_new);
-            warnings.extend(review.warnings.into_iter().chain(failures).chain(needs_no_action(&scenario)));
-            found
-        }
-    };
+    // Failures do not stop the author from playing the scenario, because the run shows best why a line fails.
+    let Trial { failures: mut found, stopped_at } = Trial::of(&scenario, &variants);
+    if let Some(line) = stopped_at {
+        let what = t!("the run is long, so it was checked only up to this line. Play it to check the rest");
+        warnings.push(Warning::new(line, what.into()));
+    } else {
+        let report = play_in_its_edition(&scenario);
+        let Failings { flaws: own, .. } = Failings::of(&scenario, &report);
+        found.retain(|flaw| own.iter().all(|own| own.line != flaw.line));
+        found.extend(own);
+        found.extend(
+            report.unforeseen().next().map(|violation| flaw_at(1, violations::with_name(violation, NUMBERS))),
+        );
+        let review = review(&scenario);
+        let is_new = |failure: &Warning| found.iter().all(|flaw| flaw.what != failure.what);
+        let failures = review.failures.into_iter().filter(is_new);
+        warnings.extend(review.warnings.into_iter().chain(failures).chain(needs_no_action(&scenario)));
+    }
     let lines = typed::lines(text);
     found.extend(warnings.into_iter().map(|warning| flaw_of_warning(warning, &lines)));
     if found.is_empty() { Answer::Checked(found) } else { Answer::Warned(found) }
@@ -59,32 +61,52 @@ const fn flaw_at(line: usize, what: String) -> Flaw {
     Flaw { line: line as u32, column: 1, width: 1, what }
 }
 
-/// Whether a scenario can be played to its end while its author types.
-enum Trial {
-    Short,
-    /// These lines have failed before the trial was stopped.
-    TooLong {
-        failures: Vec<Flaw>,
-    },
+/// What a limited number of events shows of a text.
+struct Trial {
+    /// The first failure of each line.
+    failures: Vec<Flaw>,
+    /// The line that was being played when the limit was reached.
+    stopped_at: Option<usize>,
 }
 
-fn trial(scenario: &Scenario) -> Trial {
-    /// The player looks up after 4,096 events.
-    const LOOKS_MAX: u32 = 100;
-    thread_local!(static LOOKS: Cell<u32> = const { Cell::new(0) });
-    LOOKS.set(0);
-    let mut whole = scenario.clone();
-    whole.steps.extend(scenario.task.iter().flat_map(|task| task.solution.iter().cloned()));
-    let mut player = Player::new(&whole).stopped_by(|| LOOKS.replace(LOOKS.get() + 1) > LOOKS_MAX);
-    // The step that is stopped fails only for that reason, so it does not count.
-    let mut told_in_time = 0;
-    while player.step() && LOOKS.get() <= LOOKS_MAX {
-        told_in_time = player.told().len();
+impl Trial {
+    /// Plays a scenario with the solution of its task, and then its other variants.
+    fn of(scenario: &Scenario, variants: &[Scenario]) -> Self {
+        /// The player looks up after 4,096 events.
+        const LOOKS_MAX: u32 = 100;
+        thread_local!(static LOOKS: Cell<u32> = const { Cell::new(0) });
+        LOOKS.set(0);
+        let mut trial = Self { failures: Vec::new(), stopped_at: None };
+        let others = variants
+            .iter()
+            .filter(|variant| variant.steps != scenario.steps || variant.setup != scenario.setup);
+        for variant in std::iter::once(scenario).chain(others) {
+            let mut whole = variant.clone();
+            whole.steps.extend(variant.task.iter().flat_map(|task| task.solution.iter().cloned()));
+            let mut player = Player::new(&whole).stopped_by(|| LOOKS.replace(LOOKS.get() + 1) > LOOKS_MAX);
+            let mut line = 1;
+            // The step that is stopped fails only for that reason, so it does not count.
+            let mut told_in_time = 0;
+            while let Some(step) = player.next_step() {
+                line = step.line;
+                player.step();
+                if LOOKS.get() > LOOKS_MAX {
+                    break;
+                }
+                told_in_time = player.told().len();
+            }
+            trial.failures.extend(failures(&player.told()[..told_in_time]));
+            // An experiment goes on for the time that it measures.
+            let _ = player.finish();
+            if LOOKS.get() > LOOKS_MAX {
+                trial.stopped_at = Some(line);
+                break;
+            }
+        }
+        trial.failures.order_by_key(|flaw| flaw.line);
+        trial.failures.dedup_by_key(|flaw| flaw.line);
+        trial
     }
-    let failures = failures(&player.told()[..told_in_time]);
-    // An experiment goes on for the time that it measures.
-    let _ = player.finish();
-    if LOOKS.get() <= LOOKS_MAX { Trial::Short } else { Trial::TooLong { failures } }
 }
 
 fn failures(told: &[Told]) -> Vec<Flaw> {

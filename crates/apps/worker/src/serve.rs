@@ -201,16 +201,48 @@ mod tests {
             other => panic!("{other:?}"),
         };
         assert_eq!(found("crash n9"), [(3, 1, 1)]);
-        assert_eq!(
-            found("crash n9\nload 20 clients, pausing 1ms\nafter 3600s\nexpect n1 is down"),
-            [(3, 1, 1)],
-            "it is too long"
-        );
+        assert_eq!(found("one of\ncrash n1\nor\ncrash n9\nend"), [(6, 1, 1)]);
+        assert_eq!(found("one of\ncrash n9\nor\ncrash n1\nend"), [(4, 1, 1)]);
+        let cases = "vary \"V\"\ncase \"a\" crash n1\ncase \"b\" crash n9\nend\nmeasure elections within 1s";
+        assert_eq!(found(cases), [(5, 1, 1)]);
         assert_eq!(found("say “Él es {bos}.”"), [(3, 12, 5)]);
         assert_eq!(found("show only what is named\nsay \"See [it](nowhere).\""), [(4, 14, 9)]);
         assert_eq!(found("one of\ncrsh n1\nor\ncrsh n2\nend").len(), 1);
         assert_eq!(found("one of\ncrsh n1\nor\ncrash n2\nend"), [(4, 1, 4)]);
         assert_eq!(found("one of\ncrash n1\nor\ncrsh n2\nend"), [(6, 1, 4)]);
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn a_check_says_where_it_has_stopped() {
+        let text =
+            "recraft scenario 1\nnodes 5\ncrash n9\nload 20 clients, pausing 1ms\nafter 3600s\ncrash n8"
+                .into();
+        let Some(Answer::Warned(flaws)) = ask(&Request::Check { text }, 0.0).pop() else {
+            panic!("no warning")
+        };
+        assert_eq!(flaws.iter().map(|flaw| flaw.line).collect::<Vec<_>>(), [3, 5]);
+        assert!(flaws[1].what.contains("only up to this line"), "{flaws:?}");
+    }
+
+    #[test]
+    fn a_check_finds_a_violation_only_if_the_scenario_does_not_expect_it() {
+        let text = include_str!("../../../../content/scenarios/mistakes/majority-off-by-one.scenario");
+        assert_eq!(ask(&Request::Check { text: text.into() }, 0.0), [Answer::Checked(Vec::new())]);
+        let text = text.replace("expect violation", "# expect violation");
+        let Some(Answer::Warned(flaws)) = ask(&Request::Check { text }, 0.0).pop() else {
+            panic!("no warning")
+        };
+        assert!(flaws[0].what.contains("is violated"), "{flaws:?}");
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn a_check_finds_nothing_in_the_built_in_scenarios() {
+        for entry in recraft_scenario::library::Entry::all() {
+            let answers = ask(&Request::Check { text: entry.text() }, 0.0);
+            assert_eq!(answers, [Answer::Checked(Vec::new())], "{}", entry.name());
+        }
     }
 
     #[test]

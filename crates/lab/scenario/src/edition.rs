@@ -36,6 +36,15 @@ impl Scenario {
         }
         Self { edition_source: EditionSource::Recorded, ..self.in_edition(recorded) }
     }
+
+    /// The latest earlier edition in which the scenario `works`. `None` if it names its edition.
+    #[must_use]
+    pub fn earlier_edition_where(&self, works: impl Fn(&Self) -> bool) -> Option<Edition> {
+        if self.edition_source == EditionSource::Line {
+            return None;
+        }
+        self.setup.edition.earlier().find(|edition| works(&self.in_edition(*edition)))
+    }
 }
 
 /// Reads a text [as of](Scenario::as_of) an edition. An experiment is read again from its text for each case, so its text

@@ -81,7 +81,7 @@ pub use edition::{
 pub use error::{Problem, ScenarioError, most_similar};
 pub use expected::{Expected, TokenKind};
 pub use grammar::names::{kebab, kinds_of_messages};
-pub use grammar::{TEXT_MAX, VERSION, errors_in_other_parts, parse, whole_line};
+pub use grammar::{TEXT_MAX, VERSION, parse, variants, whole_line};
 pub use lex::{time_of, unquoted};
 pub use like_etcd::LikeEtcd;
 pub use player::{Report, harm, play};

@@ -60,6 +60,8 @@ pub(crate) const PATIENCE_US: u64 = 10_000_000;
 const REPEATED_MAX: usize = 10_000;
 /// The longest past of plausible logs, in terms.
 const TERMS_MAX: Term = 9;
+/// At most this many parts of one `one of` are checked, because each needs a reading of the whole text.
+const VARIANTS_MAX: usize = 200;
 /// Reading stops after this many errors.
 const ERRORS_MAX: usize = 20;
 
@@ -90,26 +92,34 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
     })
 }
 
-/// The errors that other seeds would meet in a text that [`parse`] accepts, because they choose other parts of `one of`.
-#[must_use]
-pub fn errors_in_other_parts(text: &str) -> Vec<ScenarioError> {
-    let Ok(outline) = Outline::of(text) else { return Vec::new() };
+/// Enough scenarios of a text to contain each case of `vary` and each part of `one of`. [`parse`] reads only the parts that the
+/// seed chooses.
+///
+/// # Errors
+/// The errors that any seed would meet.
+pub fn variants(text: &str) -> Result<Vec<Scenario>, Vec<ScenarioError>> {
+    let outline = Outline::of(text).map_err(|error| vec![error])?;
+    let mut scenarios = Vec::new();
     let mut errors = Vec::new();
     for combination in 0..outline.count() {
         let text = outline.text(combination);
         let mut checked = BTreeSet::new();
-        while errors.len() < ERRORS_MAX {
+        for _ in 0..VARIANTS_MAX {
             let before = checked.len();
-            let read = parse_chosen(&text, None, Some(&mut checked));
+            match parse_chosen(&text, None, Some(&mut checked)) {
+                Ok(scenario) if checked.len() > before => scenarios.push(scenario),
+                Ok(_) => {}
+                Err(found) => errors.extend(found),
+            }
             if checked.len() == before {
                 break;
             }
-            errors.extend(read.err().unwrap_or_default());
         }
     }
     errors.order_by_key(|error| error.line);
     errors.dedup_by_key(|error| error.line);
-    errors
+    errors.truncate(ERRORS_MAX);
+    if errors.is_empty() { Ok(scenarios) } else { Err(errors) }
 }
 
 /// Reads a scenario without `vary`. `seed` replaces the one in the text.

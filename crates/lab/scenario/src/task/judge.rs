@@ -13,7 +13,7 @@ use recraft_sim::world::World;
 
 use super::{ActionKind, Fault, Goal, Missing, Task, Verdict};
 use crate::check::check_goal;
-use crate::model::{EditionSource, Names, Scenario};
+use crate::model::{Names, Scenario};
 use crate::player::{Report, Start, Told};
 use crate::warning::Warning;
 use crate::{play, play_in_its_edition, write};
@@ -357,11 +357,9 @@ fn failure(report: &Report) -> Option<(usize, String)> {
 /// If the solution of a task fails and the scenario names no edition: the latest earlier one in which it works.
 #[must_use]
 pub fn earlier_edition_of_solution(scenario: &Scenario) -> Option<Edition> {
-    if scenario.edition_source == EditionSource::Line {
-        return None;
-    }
-    let works_in = |edition: &Edition| matches!(solve(&scenario.in_edition(*edition)), Ok(Some((_, verdict))) if verdict.is_solved());
-    scenario.setup.edition.earlier().find(works_in)
+    scenario.earlier_edition_where(
+        |earlier| matches!(solve(earlier), Ok(Some((_, verdict))) if verdict.is_solved()),
+    )
 }
 
 /// Plays the solution of a task, and judges it. `None` if the task has no solution.
