@@ -24,23 +24,26 @@ impl Arrival {
 
     /// Returns what the link asks for in vain, if anything.
     pub(super) fn go_there(self, session: &mut Session) -> Option<String> {
-        if let Some(beat) = self.beat
-            && let Some(card) = session.lesson()
-        {
-            session.act(Action::Lesson(LessonStep::To(card.lesson.place_of(beat))));
-            // The end counts as one more step.
-            let count = card.lesson.script.beats.len() - usize::from(card.lesson.has_opening);
-            if beat > count {
-                return Some(t!(
-                    "This link asks for step {step}, but the last one is step {count}.",
-                    step = beat + 1,
-                    count
-                ));
-            }
-            if let Some(moment) = self.moment {
-                session.go_back(moment);
-            }
+        let of_step = self.go_to_step(session);
+        self.become_node(session).or(of_step)
+    }
+
+    fn go_to_step(self, session: &mut Session) -> Option<String> {
+        let beat = self.beat?;
+        let card = session.lesson()?;
+        session.act(Action::Lesson(LessonStep::To(card.lesson.place_of(beat))));
+        if let Some(moment) = self.moment {
+            session.go_back(moment);
         }
+        // The end counts as one more step.
+        let count = card.lesson.script.beats.len() - usize::from(card.lesson.has_opening);
+        if beat <= count {
+            return None;
+        }
+        Some(t!("This link asks for step {step}, but the last one is step {count}.", step = beat + 1, count))
+    }
+
+    fn become_node(self, session: &mut Session) -> Option<String> {
         let node = self.you?;
         if session.world().server(node).is_none() {
             return Some(t!(

@@ -69,6 +69,7 @@ impl Asking {
 
     pub fn close(&mut self) {
         self.is_open = false;
+        self.shows_names = false;
         self.problem.clear();
     }
 

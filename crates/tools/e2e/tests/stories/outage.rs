@@ -133,7 +133,11 @@ fn an_outage_that_cannot_be_played_leads_to_one_that_can() {
 fn an_experiment_names_the_servers_only_on_request() {
     in_each_browser(|page| {
         for shows_names in [false, true] {
-            open_logs(page, "etcd-3-frozen-follower", ["m1", "m2", "m3"])?;
+            open_logs(page, "etcd-3", ["m1", "m2", "m3"])?;
+            page.find("#outage-names")?.click()?;
+            page.open_tool("Open a Raft log")?;
+            choose_logs(page, "etcd-3-frozen-follower", ["m1", "m2", "m3"])?;
+            page.wait_for_text("no leader for 3.6 s")?;
             if shows_names {
                 page.find("#outage-names")?.click()?;
             }
