@@ -6,8 +6,8 @@
  */
 export type Request =
   | ({ type: "load"; ms?: number; play?: boolean } & What)
-  /** Continues a run from the message `snapshot` of a frame. The element does this after the page has moved it. */
-  | { type: "load"; snapshot: string; play?: boolean }
+  /** Continues a run from the message `memento` of a frame. The element does this after the page has moved it. */
+  | { type: "load"; memento: string; play?: boolean }
   | { type: "play"; speed?: number }
   | { type: "pause" }
   | { type: "speed"; speed: number }
@@ -51,7 +51,7 @@ export type ToLab = { recraft: 1; id?: number | string } & Request;
 /**
  * A message from the frame. An `answer` has the `id` of its request, and the request's type in `to`. `clock` and `events` come only on request.
  * `pressed` follows a click outside the frame's text fields, and `failed` means that the simulator cannot start. `words` has the element's
- * translated labels, and `moment` the playback state. `snapshot` has the current run with the reader's changes, or `null` for a log or an
+ * translated labels, and `moment` the playback state. `memento` has the current run with the reader's changes, or `null` for a log or an
  * experiment. Its format is internal, so use a link to save a run.
  */
 export type FromLab = { recraft: 1 } & (
@@ -61,7 +61,7 @@ export type FromLab = { recraft: 1 } & (
   | { type: "height"; height: number }
   | { type: "words"; start: string; loading: string; problem: string }
   | { type: "moment"; moment: Clock }
-  | { type: "snapshot"; snapshot: string | null }
+  | { type: "memento"; memento: string | null }
   | { type: "error"; error: { code: Code; message: string }; shown: boolean }
   | { type: "clock"; clock: Clock }
   | { type: "events"; events: LabEvent[] }

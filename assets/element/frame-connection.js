@@ -49,7 +49,7 @@ export class FrameConnection {
   #pending = new Map();
   #moment = null;
   /** @type {string | null} */
-  #snapshot = null;
+  #memento = null;
 
   /** @param {HTMLElement} element @param {{ frame: HTMLIFrameElement, url: URL, theme: string }} settings @param {FrameListener} listener */
   constructor(element, { frame, url, theme }, listener) {
@@ -84,8 +84,8 @@ export class FrameConnection {
   }
 
   /** The run that the lab shows, in a form that another frame can load. It is `null` for a log or an experiment, and until the run has loaded. */
-  get snapshot() {
-    return this.#snapshot;
+  get memento() {
+    return this.#memento;
   }
 
   /** Adds the frame to the element. The page of the npm package is large, so its frame waits for `openPackedPage`. */
@@ -202,7 +202,7 @@ export class FrameConnection {
     if (data.type === "answer") this.#settle(data);
     else if (data.type === "height") this.#resize(data.height);
     else if (data.type === "moment") this.#moment = data.moment;
-    else if (data.type === "snapshot") this.#snapshot = data.snapshot;
+    else if (data.type === "memento") this.#memento = data.memento;
     else if (data.type === "failed") this.#state = "failed";
     else this.#listener.onMessage(data);
   }

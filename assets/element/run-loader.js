@@ -23,7 +23,7 @@ import { hasCaptions, hasOwnRun, inlineCode } from "./run.js";
  * Where a figure continues after the page has moved it.
  * @typedef {object} ResumePoint
  * @property {object | null} request Loads its run. It is `null` if the attributes name that run.
- * @property {number | undefined} ms A snapshot needs no time.
+ * @property {number | undefined} ms A memento needs no time.
  * @property {boolean} isPlaying
  */
 
@@ -79,13 +79,13 @@ export class RunLoader {
 
   /** Where the figure is now. It is `null` if its run has not loaded yet. @returns {ResumePoint | null} */
   get presentPoint() {
-    const { moment, snapshot } = this.#owner.connection() ?? {};
+    const { moment, memento } = this.#owner.connection() ?? {};
     // A frame whose run is still loading, or has failed to load, can report another run.
     const awaitsRun = (this.isNeeded || this.#loading !== null) && !this.#isLoaded && !this.#replacement;
     if (awaitsRun || !moment) return this.resumePoint;
     // A step would have stopped by itself.
     const isPlaying = moment.playing && !moment.stepping;
-    if (snapshot) return { request: { type: "load", snapshot }, ms: undefined, isPlaying };
+    if (memento) return { request: { type: "load", memento }, ms: undefined, isPlaying };
     if (moment.position === null) return null;
     return { request: this.#replacement ?? this.resumePoint?.request ?? null, ms: moment.ms, isPlaying };
   }

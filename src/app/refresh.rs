@@ -32,7 +32,7 @@ impl App {
             is_outdated: draft.is_unreadable(),
         });
         self.note_answer_at_logs();
-        self.report_snapshot();
+        self.report_memento();
         if !self.page.has_run() {
             return self.refresh_log();
         }

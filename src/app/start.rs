@@ -4,6 +4,7 @@
 use recraft_film::page::FIRST_CHAPTER;
 use recraft_i18n::punctuation::{signs, without_full_stop};
 use recraft_i18n::t;
+use recraft_session::acts::LOAD_PAUSE_US;
 use recraft_session::link::{Start, ignored, parse};
 use recraft_session::{Action, LessonStep, RulebookPage, Session, measure};
 use recraft_sim::command::Command;
@@ -31,9 +32,6 @@ use crate::page::browser_tab::options;
 use crate::page::device::Device;
 use crate::page::places::Places;
 use crate::page::{Page, embed};
-
-/// How long the clients of a link's load wait between requests.
-const LOAD_PAUSE_US: u64 = 30_000;
 
 pub fn app(on: &Callback<Msg>) -> App {
     let student = Some(keep::Student::take_tab());

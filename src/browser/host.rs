@@ -99,7 +99,7 @@ fn fields(data: &JsValue) -> Fields {
         return FIELDS.map(|_| Field::Missing);
     }
     FIELDS.map(|name| {
-        let length_max = if matches!(name, "trace" | "snapshot") { TRACE_MAX } else { TEXT_MAX };
+        let length_max = if matches!(name, "trace" | "memento") { TRACE_MAX } else { TEXT_MAX };
         Reflect::get(data, &name.into()).map_or(Field::Other, |value| field(&value, length_max))
     })
 }

@@ -5,18 +5,18 @@ pub const VERSION: u32 = 1;
 /// The fields that messages may have; the adapter reads no others.
 pub const FIELDS: [&str; 18] = [
     "recraft", "id", "type", "preset", "story", "scenario", "code", "link", "trace", "seed", "speed", "ms",
-    "play", "to", "line", "level", "theme", "snapshot",
+    "play", "to", "line", "level", "theme", "memento",
 ];
 /// The longest string in a message. A scenario has about a tenth of this length.
 pub const TEXT_MAX: u32 = 1 << 16;
-/// The longest log or snapshot in a message.
+/// The longest log or memento in a message.
 pub const TRACE_MAX: u32 = 10_000_000;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Field {
     Missing,
     Text(String),
-    /// A string with more than [`TEXT_MAX`] characters, or a log or snapshot with more than [`TRACE_MAX`].
+    /// A string with more than [`TEXT_MAX`] characters, or a log or memento with more than [`TRACE_MAX`].
     TooLong,
     Number(f64),
     Flag(bool),

@@ -3,10 +3,10 @@
 
 pub mod api;
 pub mod bar;
+mod memento;
 mod position;
 mod query_link;
 mod remote;
-mod snapshot;
 
 use recraft_i18n::t;
 use yew::{AttrValue, Callback};
@@ -36,9 +36,9 @@ pub struct Embedding {
     pub job: Option<Job>,
     /// The request that waits until the run of a link has arrived.
     pub link: Option<Waits>,
-    restore: Option<snapshot::PendingRestore>,
-    /// The snapshot that the embedding page has received.
-    snapshot: Option<String>,
+    restore: Option<memento::PendingRestore>,
+    /// The memento that the embedding page has received.
+    memento: Option<String>,
     /// The requests that wait until the course, or the run of the frame's URL, is loaded.
     held: Vec<remote::Held>,
     /// The moment that the embedding page has heard, and why the lab has nothing to show.

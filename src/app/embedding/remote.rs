@@ -294,8 +294,8 @@ impl App {
                 self.make_way(then.0)?;
                 self.open_query(&start)?;
             }
-            What::Snapshot(snapshot) => {
-                self.restore_snapshot(&snapshot, waits)?;
+            What::Memento(memento) => {
+                self.restore_memento(&memento, waits)?;
                 return Ok(false);
             }
             What::Trace(text) => {
@@ -366,7 +366,7 @@ impl App {
     pub(super) fn answer(&mut self, waits: &Waits, done: Result<(), Refusal>) {
         if done.is_ok() {
             // The page can move the element as soon as it has the response.
-            self.report_snapshot();
+            self.report_memento();
         }
         let ok = Value::Flag(done.is_ok());
         let (name, value) = match done {

@@ -39,7 +39,7 @@ fn a_selected_node_has_no_buttons_without_tools_or_beside_an_inspector() {
 }
 
 #[test]
-fn a_snapshot_restores_the_run_with_its_captions_answers_and_undo() {
+fn a_memento_restores_the_run_with_its_captions_answers_and_undo() {
     for (run, inputs) in [
         ("preset=three&seed=3", ". . 2 c"),
         ("scenario=election", "Enter #choice-0 Enter"),
@@ -50,7 +50,7 @@ fn a_snapshot_restores_the_run_with_its_captions_answers_and_undo() {
         let mut before = Lab::open(&format!("embed?{run}"));
         before.run(inputs);
         let mut after = Lab::open("embed?code=1");
-        load(&mut after, "snapshot", &before.app.snapshot().unwrap());
+        load(&mut after, "memento", &before.app.memento().unwrap());
         assert_eq!(after.session().save(), before.session().save(), "{run}");
         assert_eq!(after.text("lesson"), before.text("lesson"), "{run}");
         assert_eq!((after.app.page.awaits_run, after.app.page.notice), (false, None), "{run}");
@@ -58,14 +58,14 @@ fn a_snapshot_restores_the_run_with_its_captions_answers_and_undo() {
 }
 
 #[test]
-fn a_damaged_snapshot_changes_nothing() {
+fn a_damaged_memento_changes_nothing() {
     let mut lab = Lab::open("embed?preset=three");
     lab.run("2 c");
-    let snapshot = lab.app.snapshot().unwrap();
-    let shortened: String = snapshot.chars().skip(1).collect();
+    let memento = lab.app.memento().unwrap();
+    let shortened: String = memento.chars().skip(1).collect();
     for damaged in ["", "雪", &shortened] {
-        load(&mut lab, "snapshot", damaged);
-        assert_eq!(lab.app.snapshot().as_ref(), Some(&snapshot));
+        load(&mut lab, "memento", damaged);
+        assert_eq!(lab.app.memento().as_ref(), Some(&memento));
     }
 }
 

@@ -78,8 +78,8 @@ pub enum What {
     /// A link whose query names the run.
     Query(Box<Start>),
     Trace(String),
-    /// What a lab has sent in its message `snapshot`.
-    Snapshot(String),
+    /// What a lab has sent in its message `memento`.
+    Memento(String),
 }
 
 pub fn read(fields: &Fields) -> Read {
@@ -142,8 +142,8 @@ fn load(fields: &Fields) -> Result<HostRequest, Refusal> {
     let code = optional(fields, "code", text)?.map(What::Scenario);
     let link = optional(fields, "link", link)?;
     let trace = optional(fields, "trace", text)?.map(What::Trace);
-    let snapshot = optional(fields, "snapshot", text)?.map(What::Snapshot);
-    let mut wanted = [preset, story, scenario, code, link, trace, snapshot].into_iter().flatten();
+    let memento = optional(fields, "memento", text)?.map(What::Memento);
+    let mut wanted = [preset, story, scenario, code, link, trace, memento].into_iter().flatten();
     let (Some(what), None) = (wanted.next(), wanted.next()) else {
         return Err(Refusal::new(
             "field",

@@ -1,6 +1,6 @@
 //! Keeps the run of a figure when its page moves it.
 //!
-//! A browser reloads a frame that is moved, and a sandboxed frame has no storage. So the lab sends its element a *snapshot*
+//! A browser reloads a frame that is moved, and a sandboxed frame has no storage. So the lab sends its element a *memento*
 //! after each change, and the element passes the latest one to the new frame. It is the same text that the whole page stores
 //! for a reload.
 
@@ -12,7 +12,7 @@ use crate::app::App;
 use crate::browser::Value;
 use crate::msg::Waits;
 
-/// A request to load a snapshot, whose run is being replayed.
+/// A request to load a memento, whose run is being replayed.
 pub struct PendingRestore {
     /// The number of the visit that was on the stage.
     visit: u32,
@@ -21,7 +21,7 @@ pub struct PendingRestore {
 
 impl App {
     /// `None` if the figure shows nothing, a log or an experiment. The element loads those again from their source.
-    pub fn snapshot(&self) -> Option<String> {
+    pub fn memento(&self) -> Option<String> {
         let page = &self.page;
         let shows_experiment = page.is_chart_figure() || self.what_if.is_watching(page);
         if page.refused.is_some() || !page.has_run() || shows_experiment {
@@ -30,26 +30,29 @@ impl App {
         page.activities.texts(&page.session).next()
     }
 
-    /// Sends the snapshot to the element if it has changed.
-    pub fn report_snapshot(&mut self) {
+    /// Sends the memento to the element if it has changed.
+    pub fn report_memento(&mut self) {
         let Some(host) = &self.embedding.host else { return };
         let is_loading = Position::of(&self.page).is_none();
         if is_loading {
             return;
         }
-        let snapshot = self.snapshot();
-        if snapshot != self.embedding.snapshot {
-            host.tell("snapshot", &[("snapshot", snapshot.clone().map_or(Value::Nothing, Value::Text))]);
-            self.embedding.snapshot = snapshot;
+        let memento = self.memento();
+        if memento != self.embedding.memento {
+            host.tell("memento", &[("memento", memento.clone().map_or(Value::Nothing, Value::Text))]);
+            self.embedding.memento = memento;
         }
     }
 
-    /// Begins to replay the run of a snapshot. [`Self::finish_restore`] responds.
-    pub(super) fn restore_snapshot(&mut self, snapshot: &str, waits: Waits) -> Result<(), Refusal> {
+    /// Begins to replay the run of a memento. [`Self::finish_restore`] responds.
+    pub(super) fn restore_memento(&mut self, memento: &str, waits: Waits) -> Result<(), Refusal> {
         let activities = &mut self.page.activities;
-        let on_stage = if activities.read(snapshot) { activities.latest() } else { None };
+        let on_stage = if activities.read(memento) { activities.latest() } else { None };
         let Some(visit) = on_stage.map(|kept| kept.visit.number) else {
-            return Err(Refusal::new("field", t!("This snapshot is damaged, or comes from a newer lab.")));
+            return Err(Refusal::new(
+                "field",
+                t!("The saved state of this figure is damaged, or comes from a newer lab."),
+            ));
         };
         self.stop_opening();
         self.page.awaits_run = true;
@@ -58,7 +61,7 @@ impl App {
         Ok(())
     }
 
-    /// Responds to the request with a snapshot, once its run has arrived or another one has taken its place.
+    /// Responds to the request with a memento, once its run has arrived or another one has taken its place.
     pub(super) fn finish_restore(&mut self) {
         if self.page.activities.is_returning() {
             return;
@@ -69,7 +72,7 @@ impl App {
             self.page.notice = None;
             self.show_loaded_run(waits.then)
         } else {
-            Err(Refusal::impossible(t!("The run of this snapshot could not be restored.")))
+            Err(Refusal::impossible(t!("The run of this figure could not be restored.")))
         };
         self.refresh();
         self.answer(&waits, done);
