@@ -163,3 +163,23 @@ pub(crate) fn highest_commit(row: &Row, counts_from_zero: bool) -> Index {
     let in_texts = texts.iter().flat_map(|text| text.split(',')).filter_map(in_clause);
     in_pairs.chain(in_texts).max().unwrap_or(0).min(entries)
 }
+
+/// The numbers in the lines of a text that have only a title such as `commitIndex` before them, in their order.
+pub(crate) fn commit_indexes(text: &str) -> Vec<Index> {
+    /// As in `Last committed index`. A longer text is a sentence, such as a question.
+    const TITLE_WORDS_MAX: usize = 3;
+    let mut indexes = Vec::new();
+    for line in text.lines().filter(|line| !line.contains(['?', '？'])) {
+        let words: Vec<&str> =
+            line.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+        let (title, numbers) = words.split_at(words.iter().take_while(|word| !is_number(word)).count());
+        let has_meaning = |meaning| title.iter().any(|word| means(word, meaning));
+        let is_title =
+            title.len() <= TITLE_WORDS_MAX && has_meaning(means_committed) && !has_meaning(means_not_now);
+        let names_node = title.iter().any(|word| word.contains(|c: char| c.is_ascii_digit()));
+        if is_title && !names_node && numbers.iter().all(|word| is_number(word)) {
+            indexes.extend(numbers.iter().filter_map(|word| word.parse::<Index>().ok()));
+        }
+    }
+    indexes
+}

@@ -127,7 +127,7 @@ impl Slide {
         slide.name_nodes();
         slide.share_values();
         slide.verdict = slide.search();
-        slide.check_commits()?;
+        slide.check_commits(&left_out::commit_indexes(text))?;
         let least = slide.least_term();
         let is_behind = |row: &Row| (1..least).contains(&row.stage.term);
         if slide.rows.iter().any(|row| row.stage.leads && is_behind(row)) {
@@ -139,14 +139,20 @@ impl Slide {
     }
 
     /// Asks about a word such as “committed” that the lab leaves out, if the logs would get another verdict with it.
-    fn check_commits(&self) -> Result<(), Unreadable> {
+    /// `listed` has the commit indexes in lines of their own. They count only if there is one for each log.
+    fn check_commits(&self, listed: &[Index]) -> Result<(), Unreadable> {
         let counts_from_zero = self.readings.contains(&Reading::IndexesFromZero);
-        let commit = |row: &Row| left_out::highest_commit(row, counts_from_zero).max(row.stage.commit);
-        let Some(first) = self.rows.iter().find(|row| commit(row) > row.stage.commit) else { return Ok(()) };
+        let listed = if listed.len() == self.rows.len() { listed } else { &[] };
         let mut other = self.clone();
-        for row in &mut other.rows {
-            row.stage.commit = commit(row);
+        for (place, row) in other.rows.iter_mut().enumerate() {
+            let own = listed.get(place).map_or(0, |index| index.saturating_add(counts_from_zero.into()));
+            let in_row = left_out::highest_commit(row, counts_from_zero).max(row.stage.commit);
+            row.stage.commit = own.min(row.stage.log.len() as Index).max(in_row);
         }
+        let mut rows = self.rows.iter().zip(&other.rows);
+        let Some((first, _)) = rows.find(|(row, other)| row.stage.commit < other.stage.commit) else {
+            return Ok(());
+        };
         other.verdict = other.search();
         let answer = |slide: &Self| slide.setup(slide.least_term()).ok().map(|_| slide.has_history());
         if answer(self) == answer(&other) {

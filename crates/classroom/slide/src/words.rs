@@ -201,9 +201,11 @@ pub(crate) fn means_command(word: &str) -> bool {
 
 /// Whether the word says that entries are committed. A node applies only such entries.
 pub(crate) fn means_committed(word: &str) -> bool {
-    let starts = ["commit", "applied", "lastapplied", "confirmad", "comprometid", "aplicad"];
+    let starts = ["applied", "lastapplied", "confirmad", "comprometid", "aplicad"];
     let is_chinese = word.contains("提交") && !word.contains(['未', '不', '没']);
-    is_chinese || starts.iter().any(|start| word.starts_with(start))
+    let is_english =
+        word.contains("commit") && !["un", "not", "non"].iter().any(|start| word.starts_with(start));
+    is_english || is_chinese || starts.iter().any(|start| word.starts_with(start))
 }
 
 /// The words that show that something is not so now, as in “old leader”, “can become leader” and “not committed”.
