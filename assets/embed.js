@@ -189,8 +189,11 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
 
   // Plays while the lab is in view, unless the reader has paused it.
   let plays = !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  let wasSeen = false;
   const playWhile = (seen) => {
-    if (!seen) plays = /** @type {HTMLElement} */ (document.querySelector("#outline"))?.dataset.playing === "true";
+    // A lab that has loaded out of view is paused, but not by its reader.
+    if (wasSeen && !seen) plays = /** @type {HTMLElement} */ (document.querySelector("#outline"))?.dataset.playing === "true";
+    wasSeen = seen;
     if (plays) ask({ type: seen ? "play" : "pause" });
   };
   let looking;

@@ -100,7 +100,6 @@ export class RunLoader {
     if (!this.resumePoint) return;
     const query = url.searchParams;
     query.delete("step");
-    if (!this.resumePoint.isPlaying) query.delete("autoplay");
     if (this.resumePoint.request) {
       removeRun(url);
       query.set("code", hasCaptions(this.#element) ? "captions" : "1");
@@ -131,6 +130,17 @@ export class RunLoader {
   }
 
   async #sendRun() {
+    const subscribe = async () => {
+      if (this.eventLevel) await this.#owner.send({ type: "events", level: this.eventLevel });
+    };
+    // The page has already got the events that lead to a resume point.
+    const resumes = Boolean(this.resumePoint);
+    if (!resumes) await subscribe();
+    await this.#openRun();
+    if (resumes) await subscribe();
+  }
+
+  async #openRun() {
     const element = this.#element;
     const { send, showsFilm, showFrame } = this.#owner;
     const connection = this.#owner.connection();
@@ -138,7 +148,6 @@ export class RunLoader {
     const playsOn = point?.isPlaying;
     // A run with captions begins at the first one, and a log at its first broken rule, unless a moment is given.
     const ms = point ? point.ms : milliseconds(element.getAttribute("at"));
-    if (this.eventLevel) await send({ type: "events", level: this.eventLevel });
     if (point?.request) {
       await send({ ...point.request, ms, play: playsOn });
       showFrame();

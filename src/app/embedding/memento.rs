@@ -1,7 +1,7 @@
 //! Keeps the run of a figure when its page moves it.
 //!
 //! A browser reloads a frame that is moved, and a sandboxed frame has no storage. So the lab sends its element a *memento*
-//! after each change, and the element passes the latest one to the new frame. It is the same text that the whole page stores
+//! whenever its run or its time has changed, and the element passes the latest one to the new frame. It is the same text that the whole page stores
 //! for a reload.
 
 use recraft_i18n::t;

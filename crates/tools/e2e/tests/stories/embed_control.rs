@@ -117,6 +117,43 @@ fn what_a_script_does_survives_a_move() {
 }
 
 #[test]
+fn a_move_does_not_repeat_earlier_events() {
+    in_each_browser(|page| {
+        open(page, "moved-events", "<recraft-lab id=a preset=three seed=1 at=1s></recraft-lab>")?;
+        ask(page, "#a", "events('milestones')")?;
+        page.script::<()>(
+            "window.heard = []; document.querySelector('#a').addEventListener('recraft-event', (event) => heard.push(event.detail));",
+        )?;
+        let heard = || page.script::<usize>("return heard.length;");
+        ask(page, "#a", "command('crash n1')")?;
+        page.wait_until("the first crash", || Ok(heard()? == 1))?;
+        moved(page)?;
+        ask(page, "#a", "command('crash n2')")?;
+        page.wait_until("the second crash", || Ok(heard()? > 1))?;
+        ask(page, "#a", "state()")?;
+        assert_eq!(heard()?, 2);
+        Ok(())
+    });
+}
+
+#[test]
+fn a_figure_that_is_moved_out_of_sight_still_plays_by_itself_when_it_is_seen() {
+    in_each_browser(|page| {
+        let html = "<recraft-lab id=a preset=three seed=1 autoplay></recraft-lab>";
+        open(page, "moved-autoplay", html)?;
+        let plays = |wanted: bool| {
+            page.wait_until("playback", || Ok(ask(page, "#a", "state()")?["playing"] == wanted))
+        };
+        plays(true)?;
+        page.script::<()>("document.body.style.height = '5000px'; scrollTo(0, 4000);")?;
+        plays(false)?;
+        moved(page)?;
+        page.script::<()>("scrollTo(0, 0);")?;
+        plays(true)
+    });
+}
+
+#[test]
 fn a_lesson_or_a_log_that_a_script_has_loaded_survives_a_move() {
     const LOG: &str = "raft2024/01/01 10:00:00 INFO: a1 became candidate at term 2\n\
                        raft2024/01/01 10:00:01 INFO: a1 became leader at term 2\n\
