@@ -1,11 +1,12 @@
 //! The buttons beside a selected node in a figure. A figure has no inspector, so they are the way to change its run.
 
+use recraft_lesson::Layout;
 use recraft_protocol::types::NodeId;
 use recraft_session::Selection;
 use yew::prelude::*;
 
 use crate::page::Page;
-use crate::ui::element::{button, div};
+use crate::ui::element::{button, div, fragment, span};
 use crate::ui::press::acting;
 
 /// The acts that need no explanation, and that fit beside each other on a phone.
@@ -33,10 +34,15 @@ pub(super) fn node_tools(tools: &NodeRef, node: NodeId, page: &Page) -> Html {
         let made = button("button quiet").key(act.id).id(format!("tool-{}", act.id)).child(act.name.clone());
         acting(made, &act, &page.on).once()
     });
+    let name = page.session.names().of(node);
+    // On the board, the buttons are not beside their node.
+    let title = (page.layout() != Layout::Ring)
+        .then(|| span("node-tools-name").attr("aria-hidden", "true").child(name.to_string()));
     div("tools node-tools")
         .node_ref(tools.clone())
         .role("toolbar")
-        .label(page.session.names().of(node))
-        .children(buttons)
+        .label(name)
+        .child(title)
+        .child(fragment().children(buttons))
         .into()
 }

@@ -28,6 +28,8 @@ use crate::page::Page;
 
 /// Below this share of real time, the reader can follow single messages.
 const SLOW: f64 = 0.015;
+/// A little more than half the width of a node's buttons, in pixels.
+const TOOLS_SHIFT: f64 = 140.0;
 
 impl Stage {
     /// Draws the stage after this much real time.
@@ -258,6 +260,9 @@ impl Stage {
         if let Some(id) = node_with_tools(page) {
             // The buttons keep a distance from their point, so this is inside the node.
             let at = self.scene.node(id).map(|node| on_canvas(pt(node.at.x, node.at.y - node.radius / 2.0)));
+            // On the board, they would cover the nodes above, so they move to the right of the names.
+            let at =
+                at.map(|(x, y)| if page.layout() == Layout::Ring { (x, y) } else { (x + TOOLS_SHIFT, y) });
             return browser::pin(&self.tools, at, size);
         }
         let Some(Target::Flight(id)) = page.session.selected_on_stage() else { return };
