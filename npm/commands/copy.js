@@ -52,7 +52,7 @@ const isPublishedByHugo = (folder) => {
 const isOfEarlierCopy = (folder, path) => {
   if (!existsSync(join(folder, SCRIPT))) return false;
   // The site can have got a first page of its own since then.
-  if (path === "index.html") return readFileSync(join(folder, path), "utf8").includes("boot.js");
+  if (path === "index.html") return readFileSync(join(folder, path), "utf8").includes('src="./boot.js"');
   return existsSync(join(folder, "boot.js")) || [SCRIPT, MKDOCS_HOOK].includes(path);
 };
 

@@ -1,14 +1,16 @@
 //! Finds what is wrong in a scenario while its author types.
 
 use std::cell::Cell;
+use std::collections::BTreeSet;
 
 use recraft_explain::words::violations;
 use recraft_i18n::punctuation::without_full_stop;
 use recraft_i18n::{NUMBERS, t};
+use recraft_lesson::Shown;
 use recraft_protocol::edition::Edition;
-use recraft_scenario::model::Scenario;
+use recraft_scenario::model::{Instruction, Scenario, Who};
 use recraft_scenario::moves::review;
-use recraft_scenario::player::{Player, Told};
+use recraft_scenario::player::{Player, Telling, Told};
 use recraft_scenario::task::{earlier_edition_of_solution, needs_no_action, solve};
 use recraft_scenario::{Report, Warning, edition_advice, parse, play_in_its_edition, typed, variants};
 use recraft_sim::order::Order as _;
@@ -35,6 +37,7 @@ pub(crate) fn check(text: &str) -> Answer {
         found.extend(
             report.unforeseen().next().map(|violation| flaw_at(1, violations::with_name(violation, NUMBERS))),
         );
+        warnings.extend(unknown_nodes(&scenario, &report));
         let review = review(&scenario);
         let is_new = |failure: &Warning| found.iter().all(|flaw| flaw.what != failure.what);
         let failures = review.failures.into_iter().filter(is_new);
@@ -43,6 +46,35 @@ pub(crate) fn check(text: &str) -> Answer {
     let lines = typed::lines(text);
     found.extend(warnings.into_iter().map(|warning| flaw_of_warning(warning, &lines)));
     if found.is_empty() { Answer::Checked(found) } else { Answer::Warned(found) }
+}
+
+/// The nodes that a caption shows, or that the goals of a task without a solution name, but that the run never has. No line
+/// fails because of them.
+fn unknown_nodes(scenario: &Scenario, report: &Report) -> Vec<Warning> {
+    let mut named = Vec::new();
+    for told in &report.told {
+        let Telling::Said { showing, .. } = &told.what else { continue };
+        for shown in showing {
+            if let Shown::Node(id) = shown {
+                named.push((told.line, *id));
+            }
+        }
+    }
+    for task in scenario.task.iter().filter(|task| task.solution_line.is_none()) {
+        for goal in task.goals.iter().chain(&task.never) {
+            for who in goal.condition.nodes() {
+                if let Who::Node(id) = who {
+                    named.push((goal.line, *id));
+                }
+            }
+        }
+    }
+    named.retain(|(_, id)| report.world.server(*id).is_none());
+    named.dedup();
+    named
+        .into_iter()
+        .map(|(line, id)| Warning::new(line, t!("there is no {id}", id = NUMBERS.of(id))))
+        .collect()
 }
 
 /// A warning at its wrong words, or else at the beginning of its line.
@@ -80,7 +112,7 @@ impl Trial {
         let others = variants
             .iter()
             .filter(|variant| variant.steps != scenario.steps || variant.setup != scenario.setup);
-        for variant in std::iter::once(scenario).chain(others) {
+        for (index, variant) in std::iter::once(scenario).chain(others).enumerate() {
             let mut whole = variant.clone();
             whole.steps.extend(variant.task.iter().flat_map(|task| task.solution.iter().cloned()));
             let mut player = Player::new(&whole).stopped_by(|| LOOKS.replace(LOOKS.get() + 1) > LOOKS_MAX);
@@ -95,7 +127,8 @@ impl Trial {
                 }
                 told_in_time = player.told().len();
             }
-            trial.failures.extend(failures(&player.told()[..told_in_time]));
+            let failures = failures(&player.told()[..told_in_time]);
+            trial.failures.extend(if index == 0 { failures } else { of_other_variant(failures, &whole) });
             // An experiment goes on for the time that it measures.
             let _ = player.finish();
             if LOOKS.get() > LOOKS_MAX {
@@ -107,6 +140,17 @@ impl Trial {
         trial.failures.dedup_by_key(|flaw| flaw.line);
         trial
     }
+}
+
+/// The failures that concern the author in another variant. It may wait in vain, or end in another way, but its commands must work.
+fn of_other_variant(mut failures: Vec<Flaw>, variant: &Scenario) -> Vec<Flaw> {
+    let commands = variant.steps.iter().filter(|step| matches!(step.instruction, Instruction::Do { .. }));
+    let lines: BTreeSet<u32> = commands.map(|step| step.line as u32).collect();
+    failures.retain(|flaw| lines.contains(&flaw.line));
+    for flaw in &mut failures {
+        flaw.what = t!("in another case, or with another seed: {what}", what = flaw.what);
+    }
+    failures
 }
 
 fn failures(told: &[Told]) -> Vec<Flaw> {

@@ -205,6 +205,9 @@ mod tests {
         assert_eq!(found("one of\ncrash n9\nor\ncrash n1\nend"), [(4, 1, 1)]);
         let cases = "vary \"V\"\ncase \"a\" crash n1\ncase \"b\" crash n9\nend\nmeasure elections within 1s";
         assert_eq!(found(cases), [(5, 1, 1)]);
+        assert_eq!(found("seed 1\none of\ncrash n1\nor\ncrash n2\nend\nexpect n1 is down"), []);
+        assert_eq!(found("say \"Look\" showing n7"), [(3, 1, 1)]);
+        assert_eq!(found("task \"Stop it\"\ngoal n9 is down"), [(4, 1, 1)]);
         assert_eq!(found("say “Él es {bos}.”"), [(3, 12, 5)]);
         assert_eq!(found("show only what is named\nsay \"See [it](nowhere).\""), [(4, 14, 9)]);
         assert_eq!(found("one of\ncrsh n1\nor\ncrsh n2\nend").len(), 1);
