@@ -99,6 +99,6 @@ impl App {
     }
 }
 
-fn not_in_figure() -> &'static str {
+pub(super) fn not_in_figure() -> &'static str {
     t!("A figure cannot show a lecture. Open this URL in the whole lab.")
 }

@@ -1,13 +1,16 @@
 //! Reads a message, and checks each of its fields.
 
 use recraft_history::Stop;
+use recraft_i18n::punctuation::signs;
 use recraft_i18n::t;
-use recraft_session::link::{Start, Theme, parse};
+use recraft_session::link::{Start, Theme, ignored, parse};
 use recraft_session::preset::named;
 use recraft_session::{Action, LessonStep, Preset, Speed, Travel};
 
 use super::{AHEAD_MS, Level, Refusal};
 use crate::activity::Arrival;
+use crate::app::embedding::query_link::name_in;
+use crate::app::lecture_url::not_in_figure;
 use crate::browser::{FIELDS, Field, Fields, VERSION, Value};
 
 /// The longest name, id or type, in bytes.
@@ -140,7 +143,7 @@ fn load(fields: &Fields) -> Result<HostRequest, Refusal> {
     let story = optional(fields, "story", name)?.map(What::Story);
     let scenario = optional(fields, "scenario", text)?.map(scenario);
     let code = optional(fields, "code", text)?.map(What::Scenario);
-    let link = optional(fields, "link", link)?;
+    let link = optional(fields, "link", link_text)?.as_deref().map(link).transpose()?;
     let trace = optional(fields, "trace", text)?.map(What::Trace);
     let memento = optional(fields, "memento", text)?.map(What::Memento);
     let mut wanted = [preset, story, scenario, code, link, trace, memento].into_iter().flatten();
@@ -194,21 +197,32 @@ fn name(field: &Field) -> Result<String, &'static str> {
     text(field).ok().filter(|name| name.len() <= NAME_MAX).ok_or(t!("a name of at most 64 characters"))
 }
 
+fn link_text(field: &Field) -> Result<String, &'static str> {
+    text(field).map_err(|_| t!("a link from the lab, or the part of it after the #"))
+}
+
 /// Reads a whole link, the part from its `?` or `#`, or the part after `#r=`.
-fn link(field: &Field) -> Result<What, &'static str> {
-    let expected = t!("a link from the lab, or the part of it after the #");
-    let text = text(field).map_err(|_| expected)?;
+fn link(text: &str) -> Result<What, Refusal> {
     let (address, fragment) = match text.rsplit_once('#') {
         Some(parts) => parts,
-        None if text.contains('?') => (text.as_str(), ""),
-        None => ("", text.as_str()),
+        None if text.contains('?') => (text, ""),
+        None => ("", text),
     };
     let query = address.split_once('?').map_or("", |(_, query)| query);
-    let (start, _) = parse(query);
+    let (start, mut problems) = parse(query);
+    if start.lecture.is_some() {
+        return Err(Refusal::new("field", not_in_figure()));
+    }
     if !fragment.is_empty() || !names_run(query, &start) {
         return Ok(What::Link { fragment: fragment.to_owned(), arrival: Arrival::of(&start) });
     }
-    if start.is_unclear { Err(expected) } else { Ok(What::Query(Box::new(start))) }
+    if start.load > 0 && (start.practice.is_some() || name_in(&start).is_some()) {
+        problems.push(ignored("load", &start.load.to_string(), t!("only a new run can start with clients")));
+    }
+    if !problems.is_empty() {
+        return Err(Refusal::new("field", problems.join(signs().space)));
+    }
+    Ok(What::Query(Box::new(start)))
 }
 
 /// Whether a query says which run to open. `start` is the same query, parsed.
@@ -455,6 +469,19 @@ mod tests {
         ];
         for (expected, parts) in cases {
             assert_eq!(code(parts), expected, "{parts:?}");
+        }
+    }
+
+    #[test]
+    fn a_link_with_an_option_that_cannot_work_is_refused_with_the_reason() {
+        for (text, reason) in [
+            ("?preset=five&load=40", "at most 32 clients"),
+            ("?scenario=merge&load=3", "only a new run"),
+            ("?preset=fiv&seed=3", "the preset must be one of"),
+            ("?lecture=raft", "cannot show a lecture"),
+        ] {
+            let refusal = format!("{:?}", link(text).unwrap_err());
+            assert!(refusal.contains(reason), "{text}: {refusal}");
         }
     }
 
