@@ -1,11 +1,14 @@
 //! Checks the words that the lab leaves out of a log. If they can be its commands, its terms or its commit index, they can change
 //! the verdict, so the user gets a question.
 
+use std::collections::BTreeMap;
+
 use recraft_i18n::t;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::Index;
 
+use super::markup::comment_start;
 use super::row::{Part, Row, indexes_or_terms};
 use super::words::{
     Word, is_number, means, means_command, means_committed, means_empty, means_not_now, words,
@@ -50,6 +53,7 @@ pub(crate) fn check(rows: &[Row]) -> Result<(), Unreadable> {
         return Err(first.refuse(indexes_or_terms()));
     }
 
+    logs().try_for_each(|(_, row)| check_keys(row))?;
     check_commands(&logs().map(|(_, row)| (row, words_of_entries(row))).collect::<Vec<_>>())?;
     let above = |place: usize| unused(place.checked_sub(1)?);
     let lines_are_above = logs().next().is_some_and(|(first, _)| above(first).is_some())
@@ -164,22 +168,46 @@ pub(crate) fn highest_commit(row: &Row, counts_from_zero: bool) -> Index {
     in_pairs.chain(in_texts).max().unwrap_or(0).min(entries)
 }
 
-/// The numbers in the lines of a text that have only a title such as `commitIndex` before them, in their order.
-pub(crate) fn commit_indexes(text: &str) -> Vec<Index> {
+/// The commit index of each of so many logs, from the lines that have only numbers after a title such as `commitIndex`. A title counts
+/// if it has one number for each log, in one line or in several.
+pub(crate) fn commit_indexes(text: &str, logs: usize) -> Vec<Index> {
     /// As in `Last committed index`. A longer text is a sentence, such as a question.
     const TITLE_WORDS_MAX: usize = 3;
-    let mut indexes = Vec::new();
+    let mut by_title: BTreeMap<String, Vec<Index>> = BTreeMap::new();
+    let has_digit = |word: &&str| word.contains(|c: char| c.is_ascii_digit());
     for line in text.lines().filter(|line| !line.contains(['?', '？'])) {
+        let line = &line[..comment_start(line).unwrap_or(line.len())];
         let words: Vec<&str> =
             line.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-        let (title, numbers) = words.split_at(words.iter().take_while(|word| !is_number(word)).count());
+        let (title, rest) = words.split_at(words.iter().take_while(|word| !has_digit(word)).count());
         let has_meaning = |meaning| title.iter().any(|word| means(word, meaning));
         let is_title =
             title.len() <= TITLE_WORDS_MAX && has_meaning(means_committed) && !has_meaning(means_not_now);
-        let names_node = title.iter().any(|word| word.contains(|c: char| c.is_ascii_digit()));
-        if is_title && !names_node && numbers.iter().all(|word| is_number(word)) {
-            indexes.extend(numbers.iter().filter_map(|word| word.parse::<Index>().ok()));
+        // In `commitIndex: S1=3, S2=2`, names are between the numbers.
+        if is_title && rest.iter().all(has_digit) {
+            let numbers = rest.iter().filter_map(|word| word.parse::<Index>().ok());
+            by_title.entry(title.concat()).or_default().extend(numbers);
         }
     }
-    indexes
+    let lists = || by_title.values().filter(|list| list.len() == logs);
+    (0..logs).filter_map(|log| lists().map(|list| list[log]).max()).collect()
+}
+
+pub(crate) fn which_are_committed() -> String {
+    t!("Which entries are committed? Put a bar after the last one, as in 1 1 | 2, and remove the words about it.").into()
+}
+
+/// `1 1 2 (commitIndex=3)` looks like a write, but its key is a variable of the node.
+fn check_keys(row: &Row) -> Result<(), Unreadable> {
+    for entry in &row.stage.log {
+        let Some(Operation::Put { key, .. }) = &entry.operation else { continue };
+        let key = key.to_string();
+        if means(&key, means_committed) {
+            return Err(row.refuse(which_are_committed()));
+        }
+        if means(&key, |word| matches!(word, "currentterm" | "votedfor" | "nextindex" | "matchindex")) {
+            return Err(row.refuse(t!("“{key}” is a variable of a node, not a key. Put a # before it.", key)));
+        }
+    }
+    Ok(())
 }

@@ -127,7 +127,7 @@ impl Slide {
         slide.name_nodes();
         slide.share_values();
         slide.verdict = slide.search();
-        slide.check_commits(&left_out::commit_indexes(text))?;
+        slide.check_commits(&left_out::commit_indexes(text, slide.rows.len()))?;
         let least = slide.least_term();
         let is_behind = |row: &Row| (1..least).contains(&row.stage.term);
         if slide.rows.iter().any(|row| row.stage.leads && is_behind(row)) {
@@ -139,10 +139,9 @@ impl Slide {
     }
 
     /// Asks about a word such as “committed” that the lab leaves out, if the logs would get another verdict with it.
-    /// `listed` has the commit indexes in lines of their own. They count only if there is one for each log.
+    /// `listed` has the commit indexes in lines of their own.
     fn check_commits(&self, listed: &[Index]) -> Result<(), Unreadable> {
         let counts_from_zero = self.readings.contains(&Reading::IndexesFromZero);
-        let listed = if listed.len() == self.rows.len() { listed } else { &[] };
         let mut other = self.clone();
         for (place, row) in other.rows.iter_mut().enumerate() {
             let own = listed.get(place).map_or(0, |index| index.saturating_add(counts_from_zero.into()));
@@ -158,10 +157,7 @@ impl Slide {
         if answer(self) == answer(&other) {
             return Ok(());
         }
-        let question = t!(
-            "Which entries are committed? Put a bar after the last one, as in 1 1 | 2, and remove the words about it."
-        );
-        Err(first.refuse(question.into()))
+        Err(first.refuse(left_out::which_are_committed()))
     }
 
     fn name_nodes(&mut self) {

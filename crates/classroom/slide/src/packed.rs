@@ -1,7 +1,7 @@
 //! Texts in which a line is not a row: lists of lists from a program, and copies from a PDF that have lost their line ends.
 
 use super::grid::{Line, cells_of_csv};
-use super::words::is_number;
+use super::words::{is_number, means, means_committed, means_state};
 use super::{label, pair, plain};
 
 /// A name and a log that a PDF has glued together have at least so many digits.
@@ -94,8 +94,10 @@ fn starts_of_names(text: &str) -> Vec<usize> {
             last = Some((stem, number));
         }
     }
-    // The keys and values in brackets can look like names.
-    if starts.first().is_some_and(|&first| text[..first].contains('(')) { Vec::new() } else { starts }
+    let before = &text[..starts.first().copied().unwrap_or(0)];
+    // The keys and values in brackets can look like names, and `nextIndex: S2=4, S3=3` has no logs.
+    let is_state = means(before, means_state) || means(before, means_committed);
+    if before.contains('(') || is_state { Vec::new() } else { starts }
 }
 
 fn split_while(text: &str, belongs: fn(char) -> bool) -> (&str, &str) {

@@ -121,8 +121,9 @@ fn in_brackets(text: &str, at: usize, letters: Letters) -> Option<Pair> {
         if !has_label && (!commands.is_empty() || is_complete) {
             commands.push(cell.trim());
         } else if has_label || command.is_empty() || found.is_empty() {
-            // `(1 1)` is a log.
-            if !has_label && found.len() > 1 && !cell.contains(':') {
+            // `(1 1)` is a log, but Go prints a log of pairs as `[{1 1} {2 1}]`.
+            let is_struct = opening == '{' && text[..at].trim_end().ends_with(['[', '}']);
+            if !has_label && found.len() > 1 && !cell.contains(':') && !is_struct {
                 return None;
             }
             numbers.extend(found);

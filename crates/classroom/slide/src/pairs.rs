@@ -26,7 +26,19 @@ pub(crate) fn to_terms(
     if let Some(place) = commands_depend_on_reading(lines, &pairs) {
         return Err(lines[place].refuse(indexes_or_terms()));
     }
-    let Some(first) = first_log(lines, &pairs) else { return Ok(()) };
+    // Go prints the fields of an entry without their names. If they are no pair, any of them can be the term.
+    let has_structs = |line: &Line| {
+        line.text.split_once("[{").is_some_and(|(_, rest)| rest.starts_with(|c: char| c.is_ascii_digit()))
+    };
+    let first = first_log(lines, &pairs);
+    if let Some((line, _)) = lines
+        .iter()
+        .zip(&pairs)
+        .find(|(line, pairs)| has_structs(line) && (first.is_none() || pairs.is_empty()))
+    {
+        return Err(line.refuse(indexes_or_terms()));
+    }
+    let Some(first) = first else { return Ok(()) };
     let model = &pairs[first][0];
     let start: Vec<Term> = model.numbers.iter().map(|number| number.value).collect();
     let last = start.len() - 1;
