@@ -22,8 +22,9 @@ const CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "cloc
 const NAMES = [...ATTRIBUTES, ...FOR_PICTURES, "text"];
 const FLAGS = ["autoplay", "play", "sandbox"];
 const OPTION = /([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?/g;
-/** A challenge, from `your move` and `allow` to `end`, or else the line `solution` with the rest of the text. */
-const SOLUTION = /(^[^\n#"“„«「]*your\s+move[^\n]*\n(?:[^\w#]|#[^\n]*\n)*allow\b.*?^[^\w\n#]*end\b)|^[^\w\n#]*solution\b.*/gims;
+/** A challenge, from `your move` and `allow` to `end`, or else the line `solution` with the comments above it and the rest of the text. */
+const SOLUTION =
+  /(^[^\n#"“„«「]*your\s+move[^\n]*\n(?:[^\w#]|#[^\n]*\n)*allow\b.*?^[^\w\n#]*end\b)|^(?:[^\w\n#]*#[^\n]*\n(?:[^\w\n#]*\n)*)*[^\w\n#]*solution\b.*/gims;
 
 /**
  * A scenario without the solution of its task, which must not be in a published page.

@@ -47,7 +47,7 @@ CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "clock", "t
 NAMES = [*ATTRIBUTES, *FOR_PICTURES, "text"]
 OPTION = re.compile(r"""([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?""")
 # A challenge, or else the line `solution` with the rest of the text, which must not be published. fence.js has the same pattern.
-SOLUTION = re.compile(r"""(?ims)(^[^\n#"“„«「]*your\s+move[^\n]*\n(?:[^\w#]|#[^\n]*\n)*allow\b.*?^[^\w\n#]*end\b)|^[^\w\n#]*solution\b.*""")
+SOLUTION = re.compile(r"""(?ims)(^[^\n#"“„«「]*your\s+move[^\n]*\n(?:[^\w#]|#[^\n]*\n)*allow\b.*?^[^\w\n#]*end\b)|^(?:[^\w\n#]*#[^\n]*\n(?:[^\w\n#]*\n)*)*[^\w\n#]*solution\b.*""")
 
 log = logging.getLogger("mkdocs.plugins.recraft")
 

@@ -48,6 +48,6 @@ test("Docusaurus reads the content of an mdx-code-block as Markdown", () => {
 test("the hook for Hugo has the pattern of fence.js", () => {
   /** @param {string} file */
   const read = (file) => readFileSync(new URL(`../../../../../npm/${file}`, import.meta.url), "utf8");
-  const [, pattern, flags] = /const SOLUTION = \/(.*)\/g(\w+);/.exec(read("fence.js"));
+  const [, pattern, flags] = /const SOLUTION =\s+\/(.*)\/g(\w+);/.exec(read("fence.js"));
   assert.ok(read("hugo/render-codeblock-recraft.html").includes(`replaceRE \`(?${flags})${pattern}\` "$1" $.Inner`));
 });

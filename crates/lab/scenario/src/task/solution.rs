@@ -5,6 +5,7 @@
 use crate::typed::{self, Plain};
 
 /// The text of a scenario up to the first line `solution` outside a challenge. A challenge keeps its solution, because **Show me** plays it.
+/// The comments directly above that line introduce the solution, so they are left out with it.
 ///
 /// This does not parse the text, so an error in it, even in the line `task`, does not publish the solution.
 #[must_use]
@@ -23,13 +24,15 @@ pub fn without_solution(text: &str) -> String {
     let last_end = statements.iter().rfind(|(_, words)| words[0] == "end").map_or(0, |(index, _)| *index);
     let mut follows_move = false;
     let mut is_in_challenge = false;
+    let mut kept = 0;
     for (index, words) in &statements {
         match words[0].as_str() {
             "allow" if follows_move && *index < last_end => is_in_challenge = true,
             "end" => is_in_challenge = false,
-            "solution" if !is_in_challenge => return lines[..*index].join("\n").trim_end().to_owned() + "\n",
+            "solution" if !is_in_challenge => return lines[..kept].join("\n").trim_end().to_owned() + "\n",
             _ => {}
         }
+        kept = index + 1;
         follows_move = words.windows(2).any(|pair| pair == ["your", "move"]);
     }
     text.to_owned()
