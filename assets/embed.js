@@ -194,6 +194,7 @@ export const embed = ({ t, options, words, compile, start, wasm, early }) => {
     // A lab that has loaded out of view is paused, but not by its reader.
     if (wasSeen && !seen) plays = /** @type {HTMLElement} */ (document.querySelector("#outline"))?.dataset.playing === "true";
     wasSeen = seen;
+    tell("autoplay", { isWaiting: plays && !seen });
     if (plays) ask({ type: seen ? "play" : "pause" });
   };
   let looking;

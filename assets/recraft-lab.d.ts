@@ -52,7 +52,7 @@ export type ToLab = { recraft: 1; id?: number | string } & Request;
  * A message from the frame. An `answer` has the `id` of its request, and the request's type in `to`. `clock` and `events` come only on request.
  * `pressed` follows a click outside the frame's text fields, and `failed` means that the simulator cannot start. `words` has the element's
  * translated labels, and `moment` the playback state. `memento` has the current run with the reader's changes, or `null` for a log or an
- * experiment. Its format is internal, so use a link to save a run.
+ * experiment. Its format is internal, so use a link to save a run. `autoplay` says whether the figure is paused only until it is in view.
  */
 export type FromLab = { recraft: 1 } & (
   | { type: "ready" }
@@ -62,6 +62,7 @@ export type FromLab = { recraft: 1 } & (
   | { type: "words"; start: string; loading: string; problem: string }
   | { type: "moment"; moment: Clock }
   | { type: "memento"; memento: string | null }
+  | { type: "autoplay"; isWaiting: boolean }
   | { type: "error"; error: { code: Code; message: string }; shown: boolean }
   | { type: "clock"; clock: Clock }
   | { type: "events"; events: LabEvent[] }

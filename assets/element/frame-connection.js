@@ -50,12 +50,15 @@ export class FrameConnection {
   #moment = null;
   /** @type {string | null} */
   #memento = null;
+  /** Whether the lab is paused only until it is in view. Its reader has not paused it. */
+  awaitsView;
 
   /** @param {HTMLElement} element @param {{ frame: HTMLIFrameElement, url: URL, theme: string }} settings @param {FrameListener} listener */
   constructor(element, { frame, url, theme }, listener) {
     this.frame = frame;
     this.#element = element;
     this.#url = url;
+    this.awaitsView = url.searchParams.get("autoplay") === "1";
     this.#theme = theme;
     this.#listener = listener;
     const { signal } = this;
@@ -203,6 +206,7 @@ export class FrameConnection {
     else if (data.type === "height") this.#resize(data.height);
     else if (data.type === "moment") this.#moment = data.moment;
     else if (data.type === "memento") this.#memento = data.memento;
+    else if (data.type === "autoplay") this.awaitsView = data.isWaiting;
     else if (data.type === "failed") this.#state = "failed";
     else this.#listener.onMessage(data);
   }

@@ -25,6 +25,7 @@ import { hasCaptions, hasOwnRun, inlineCode } from "./run.js";
  * @property {object | null} request Loads its run. It is `null` if the attributes name that run.
  * @property {number | undefined} ms A memento needs no time.
  * @property {boolean} isPlaying
+ * @property {boolean} awaitsView Whether it will play as soon as it is in view.
  */
 
 /** What Markdown tools leave in a text that they have taken for Markdown. */
@@ -79,15 +80,15 @@ export class RunLoader {
 
   /** Where the figure is now. It is `null` if its run has not loaded yet. @returns {ResumePoint | null} */
   get presentPoint() {
-    const { moment, memento } = this.#owner.connection() ?? {};
+    const { moment, memento, awaitsView } = this.#owner.connection() ?? {};
     // A frame whose run is still loading, or has failed to load, can report another run.
     const awaitsRun = (this.isNeeded || this.#loading !== null) && !this.#isLoaded && !this.#replacement;
     if (awaitsRun || !moment) return this.resumePoint;
     // A step would have stopped by itself.
     const isPlaying = moment.playing && !moment.stepping;
-    if (memento) return { request: { type: "load", memento }, ms: undefined, isPlaying };
+    if (memento) return { request: { type: "load", memento }, ms: undefined, isPlaying, awaitsView };
     if (moment.position === null) return null;
-    return { request: this.#replacement ?? this.resumePoint?.request ?? null, ms: moment.ms, isPlaying };
+    return { request: this.#replacement ?? this.resumePoint?.request ?? null, ms: moment.ms, isPlaying, awaitsView };
   }
 
   /** Call this when the lab has carried out a `load` request of the page. @param {object} request */
@@ -100,6 +101,7 @@ export class RunLoader {
     if (!this.resumePoint) return;
     const query = url.searchParams;
     query.delete("step");
+    if (!this.resumePoint.isPlaying && !this.resumePoint.awaitsView) query.delete("autoplay");
     if (this.resumePoint.request) {
       removeRun(url);
       query.set("code", hasCaptions(this.#element) ? "captions" : "1");

@@ -209,13 +209,15 @@ fn link(text: &str) -> Result<What, Refusal> {
         None => ("", text),
     };
     let query = address.split_once('?').map_or("", |(_, query)| query);
-    let (start, mut problems) = parse(query);
+    let (start, _) = parse(query);
     if start.lecture.is_some() {
         return Err(Refusal::new("field", not_in_figure()));
     }
     if !fragment.is_empty() || !names_run(query, &start) {
         return Ok(What::Link { fragment: fragment.to_owned(), arrival: Arrival::of(&start) });
     }
+    // An invalid option that does not choose the run, such as a theme, has no effect on a loaded link anyway.
+    let mut problems: Vec<String> = options_of_run(query).flat_map(|option| parse(option).1).collect();
     if start.load > 0 && (start.practice.is_some() || name_in(&start).is_some()) {
         problems.push(ignored("load", &start.load.to_string(), t!("only a new run can start with clients")));
     }
@@ -227,9 +229,13 @@ fn link(text: &str) -> Result<What, Refusal> {
 
 /// Whether a query says which run to open. `start` is the same query, parsed.
 fn names_run(query: &str, start: &Start) -> bool {
+    start.rules.is_some() || start.chapters.is_some() || options_of_run(query).next().is_some()
+}
+
+/// The options of a query that choose a preset, scenario, lesson or practice question.
+fn options_of_run(query: &str) -> impl Iterator<Item = &str> {
     const NAMES: [&str; 8] = ["scenario", "story", "lesson", "practice", "preset", "seed", "chance", "load"];
-    let mut options = query.split('&').filter_map(|option| option.split_once('='));
-    start.rules.is_some() || start.chapters.is_some() || options.any(|(name, _)| NAMES.contains(&name))
+    query.split('&').filter(|option| option.split_once('=').is_some_and(|(name, _)| NAMES.contains(&name)))
 }
 
 fn line(field: &Field) -> Result<String, &'static str> {
@@ -483,6 +489,7 @@ mod tests {
             let refusal = format!("{:?}", link(text).unwrap_err());
             assert!(refusal.contains(reason), "{text}: {refusal}");
         }
+        assert!(link("?scenario=merge&theme=system").is_ok());
     }
 
     #[test]

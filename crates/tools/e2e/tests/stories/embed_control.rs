@@ -137,7 +137,7 @@ fn a_move_does_not_repeat_earlier_events() {
 }
 
 #[test]
-fn a_figure_that_is_moved_out_of_sight_still_plays_by_itself_when_it_is_seen() {
+fn a_moved_figure_plays_by_itself_when_it_is_seen_unless_it_was_paused() {
     in_each_browser(|page| {
         let html = "<recraft-lab id=a preset=three seed=1 autoplay></recraft-lab>";
         open(page, "moved-autoplay", html)?;
@@ -149,7 +149,15 @@ fn a_figure_that_is_moved_out_of_sight_still_plays_by_itself_when_it_is_seen() {
         plays(false)?;
         moved(page)?;
         page.script::<()>("scrollTo(0, 0);")?;
-        plays(true)
+        plays(true)?;
+
+        let paused = ask(page, "#a", "pause()")?;
+        for _ in 0..2 {
+            moved(page)?;
+            page.within(&frame(page, "#a")?, Page::wait_for_rest)?;
+            assert_eq!(ask(page, "#a", "state()")?, paused);
+        }
+        Ok(())
     });
 }
 
