@@ -154,6 +154,21 @@ fn a_link_does_not_hide_its_target_and_a_device_can_be_written() {
     assert!(folder.succeed("render task.scenario -o /dev/stdout").starts_with("<svg"));
 }
 
+#[test]
+fn a_document_does_not_replace_the_picture_of_another_one() {
+    let folder = Folder::new("outputs-pictures");
+    for (name, nodes) in [("a", 3), ("b", 5)] {
+        fs::create_dir(folder.0.join(name)).unwrap();
+        folder.write(
+            &format!("{name}/index.md"),
+            &format!("```recraft\nrecraft scenario 1\nnodes {nodes}\n```\n"),
+        );
+    }
+    folder.succeed("markdown a/index.md --pictures ../img");
+    let both = "markdown a/index.md b/index.md --pictures ../img";
+    folder.assert_keeps(both, "img/index-a-scenario.svg", "another file has a picture");
+}
+
 /// The text, followed by the content of each link to a scenario in it.
 fn with_links_unpacked(text: &str) -> String {
     let mut all = text.to_owned();
