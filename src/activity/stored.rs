@@ -14,7 +14,7 @@ use crate::keep::{bytes_of, text_of};
 use crate::log_session::LogSession;
 
 /// It must go up with each change of the code below, and of that of [`Saved`].
-const VERSION: u64 = 10;
+const VERSION: u64 = 11;
 
 /// Whether a kept visit is stored.
 type Choice = fn(&Kept) -> bool;
@@ -77,7 +77,7 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
         7 => Saved::read_without_notes,
         8 => Saved::read_without_undo,
         9 => Saved::read_without_attempted_rule,
-        VERSION => Saved::read,
+        10 | VERSION => Saved::read,
         _ => return None,
     };
     let read_visit = if version < 5 { read_visit_without_log } else { Visit::read };
@@ -115,7 +115,7 @@ impl Codec for Box<LogSession> {
     }
 }
 
-/// The stored form leaves out `passes_in`, which matters only when the scenario opens.
+/// Only a scenario with failings has `passes_in`. Before version 11, no failings were stored.
 impl Codec for Box<Written> {
     fn write(&self, out: &mut Vec<u8>) {
         let played = &self.played;
@@ -127,11 +127,14 @@ impl Codec for Box<Written> {
         played.failings.write(out);
         played.edition_note.write(out);
         played.is_experiment.write(out);
+        if !played.failings.is_empty() {
+            played.passes_in.write(out);
+        }
         self.asker.write(out);
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
-        let played = PlayedScenario {
+        let mut played = PlayedScenario {
             text: Codec::read(from)?,
             title: Codec::read(from)?,
             about: Codec::read(from)?,
@@ -142,6 +145,9 @@ impl Codec for Box<Written> {
             is_experiment: Codec::read(from)?,
             passes_in: None,
         };
+        if !played.failings.is_empty() {
+            played.passes_in = Codec::read(from)?;
+        }
         Ok(Self::new(Written { played, asker: Codec::read(from)? }))
     }
 }

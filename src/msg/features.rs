@@ -269,8 +269,8 @@ pub enum EditorMsg {
     Linked(bool),
     /// Play the lesson on the stage.
     Play,
-    /// Add the line that names this edition, and play the lesson.
-    PlayIn(Edition),
+    /// Replace the text by this correction of it, and play that. The user can get the old text back.
+    PlayInstead(String),
 }
 
 #[derive(Clone, Debug)]

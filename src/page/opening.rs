@@ -130,25 +130,32 @@ impl Page {
             }
             played.failings.clear();
         }
-        let flaws = std::mem::take(&mut played.failings);
-        let passes_in = played.passes_in;
+        let flaws = played.failings.clone();
         self.open(Opening::Written(Box::new(Written { played, asker }), start));
-        if self.embedded.is_none()
-            && let Some(first) = flaws.first()
-        {
-            let failure = t!(
-                "The run did not go as the lesson expects. Line {line}: {what}.",
-                line = first.line,
-                what = first.what
-            );
-            self.complain(match passes_in {
-                // An unexpected violation has no line.
-                Some(edition) if flaws.len() == 1 => earlier_edition_passes(edition),
-                Some(edition) => two_sentences(failure, earlier_edition_passes(edition)),
-                None => failure,
-            });
-        }
+        self.say_failure();
         self.flaws = flaws;
+    }
+
+    /// Says so if the scenario on the stage does not go as it expects. Its captions may be untrue.
+    fn say_failure(&mut self) {
+        let Activity::Written(written) = self.activity() else { return };
+        let PlayedScenario { failings, passes_in, .. } = &written.played;
+        let Some(first) = failings.first() else { return };
+        if self.embedded.is_some() {
+            return;
+        }
+        let failure = t!(
+            "The run did not go as the lesson expects. Line {line}: {what}.",
+            line = first.line,
+            what = first.what
+        );
+        let text = match *passes_in {
+            // An unexpected violation has no line.
+            Some(edition) if failings.len() == 1 => earlier_edition_passes(edition),
+            Some(edition) => two_sentences(failure, earlier_edition_passes(edition)),
+            None => failure,
+        };
+        self.complain(text);
     }
 
     /// The button for the notice about a scenario that passes only in an earlier edition: that edition, and what the press does.
@@ -158,10 +165,10 @@ impl Page {
         if !notice.ends_with(&earlier_edition_passes(edition)) {
             return None;
         }
-        if written.asker == Asker::Author {
-            return Some((edition, Msg::Editor(EditorMsg::PlayIn(edition))));
-        }
         let text = with_edition(&written.played.text, edition);
+        if written.asker == Asker::Author {
+            return Some((edition, Msg::Editor(EditorMsg::PlayInstead(text))));
+        }
         Some((edition, Msg::Sharing(SharingMsg::OpenText { text, plays: false })))
     }
 
@@ -215,6 +222,10 @@ impl Page {
             } else if self.activities.has_work(&self.session) {
                 self.complain(text);
             }
+        }
+        // Once the user has changed the run, it is no longer the scenario's.
+        if self.session.text().is_some() {
+            self.say_failure();
         }
         if let Some(problem) = self.address_problem.take() {
             self.complain(problem);

@@ -31,8 +31,11 @@ fn content(link: &str, begin: &str) -> String {
 
 #[test]
 fn one_press_plays_a_failing_scenario_in_the_edition_in_which_it_passes() {
-    for open in [Lab::with_scenario, in_editor] {
+    for (open, inputs) in
+        [Lab::with_scenario, in_editor].into_iter().flat_map(|open| [(open, ""), (open, "reload")])
+    {
         let mut lab = open(FAILS);
+        lab.run(inputs);
         assert_eq!(lab.session().edition(), Edition::LATEST);
         lab.assert_says("Line 9");
         assert_eq!(lab.text("use-edition"), "Use edition 3");

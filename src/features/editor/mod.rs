@@ -5,7 +5,6 @@ pub mod view;
 
 use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
-use recraft_scenario::with_edition;
 use recraft_worker::{Answer, Request};
 
 use crate::activity::Asker;
@@ -100,8 +99,9 @@ impl Editor {
                 );
             }
             EditorMsg::Play => self.play(page),
-            EditorMsg::PlayIn(edition) => {
-                self.typed(with_edition(self.writing.text.as_str(), edition), page);
+            EditorMsg::PlayInstead(text) => {
+                self.open(page);
+                self.put_text(text, page);
                 self.play(page);
             }
         }
