@@ -11,7 +11,8 @@ use recraft_protocol::types::Index;
 use super::markup::comment_start;
 use super::row::{Part, Row, indexes_or_terms};
 use super::words::{
-    Word, is_number, means, means_command, means_committed, means_empty, means_not_now, words,
+    Word, is_number, means, means_command, means_committed, means_empty, means_not_now, means_state,
+    names_variable, words,
 };
 use super::{Unreadable, remark, shortened};
 
@@ -53,7 +54,7 @@ pub(crate) fn check(rows: &[Row]) -> Result<(), Unreadable> {
         return Err(first.refuse(indexes_or_terms()));
     }
 
-    logs().try_for_each(|(_, row)| check_keys(row))?;
+    check_keys(&logs().map(|(_, row)| row).collect::<Vec<_>>())?;
     check_commands(&logs().map(|(_, row)| (row, words_of_entries(row))).collect::<Vec<_>>())?;
     let above = |place: usize| unused(place.checked_sub(1)?);
     let lines_are_above = logs().next().is_some_and(|(first, _)| above(first).is_some())
@@ -168,45 +169,68 @@ pub(crate) fn highest_commit(row: &Row, counts_from_zero: bool) -> Index {
     in_pairs.chain(in_texts).max().unwrap_or(0).min(entries)
 }
 
-/// The commit index of each of so many logs, from the lines that have only numbers after a title such as `commitIndex`. A title counts
-/// if it has one number for each log, in one line or in several.
-pub(crate) fn commit_indexes(text: &str, logs: usize) -> Vec<Index> {
-    /// As in `Last committed index`. A longer text is a sentence, such as a question.
-    const TITLE_WORDS_MAX: usize = 3;
-    let mut by_title: BTreeMap<String, Vec<Index>> = BTreeMap::new();
-    let has_digit = |word: &&str| word.contains(|c: char| c.is_ascii_digit());
+/// The commit index of each log, from the lines that have only numbers after a title such as `commitIndex`. A number belongs to the
+/// name before it. Without names, a title counts if it has one number for each log, in one line or in several.
+pub(crate) fn commit_indexes(text: &str, logs: &[Row]) -> Vec<Index> {
+    let mut indexes = vec![0; logs.len()];
+    let mut unnamed: BTreeMap<String, Vec<Index>> = BTreeMap::new();
+    let log_called = |word: &str| logs.iter().position(|log| log.name.eq_ignore_ascii_case(word));
+    let is_value = |word: &&str| is_number(word) || log_called(word).is_some();
     for line in text.lines().filter(|line| !line.contains(['?', '？'])) {
         let line = &line[..comment_start(line).unwrap_or(line.len())];
         let words: Vec<&str> =
             line.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-        let (title, rest) = words.split_at(words.iter().take_while(|word| !has_digit(word)).count());
+        let (title, values) = words.split_at(words.iter().take_while(|word| !is_value(word)).count());
         let has_meaning = |meaning| title.iter().any(|word| means(word, meaning));
         let is_title =
-            title.len() <= TITLE_WORDS_MAX && has_meaning(means_committed) && !has_meaning(means_not_now);
-        // In `commitIndex: S1=3, S2=2`, names are between the numbers.
-        if is_title && rest.iter().all(has_digit) {
-            let numbers = rest.iter().filter_map(|word| word.parse::<Index>().ok());
-            by_title.entry(title.concat()).or_default().extend(numbers);
+            names_variable(&title.join(" ")) && has_meaning(means_committed) && !has_meaning(means_not_now);
+        if !is_title || !values.iter().all(is_value) {
+            continue;
+        }
+        let mut owner = None;
+        for word in values {
+            match (word.parse::<Index>(), owner.take()) {
+                (Ok(index), Some(log)) => indexes[log] = index.max(indexes[log]),
+                (Ok(index), None) => unnamed.entry(title.concat()).or_default().push(index),
+                (Err(_), _) => owner = log_called(word),
+            }
         }
     }
-    let lists = || by_title.values().filter(|list| list.len() == logs);
-    (0..logs).filter_map(|log| lists().map(|list| list[log]).max()).collect()
+    for list in unnamed.values().filter(|list| list.len() == logs.len()) {
+        for (highest, index) in indexes.iter_mut().zip(list) {
+            *highest = (*highest).max(*index);
+        }
+    }
+    indexes
 }
 
 pub(crate) fn which_are_committed() -> String {
     t!("Which entries are committed? Put a bar after the last one, as in 1 1 | 2, and remove the words about it.").into()
 }
 
-/// `1 1 2 (commitIndex=3)` looks like a write, but its key is a variable of the node.
-fn check_keys(row: &Row) -> Result<(), Unreadable> {
-    for entry in &row.stage.log {
-        let Some(Operation::Put { key, .. }) = &entry.operation else { continue };
-        let key = key.to_string();
+/// The key in brackets that follow a log after a space, as in `1 1 2 (role=leader)`. They are read as a write of the last entry.
+fn key_after_log(row: &Row) -> Option<String> {
+    let Some(Operation::Put { key, .. }) = &row.stage.log.last()?.operation else { return None };
+    let key = key.to_string();
+    let has_other_writes = row.stage.log.iter().rev().skip(1).any(|entry| entry.operation.is_some());
+    if !has_other_writes && row.written.contains(&format!(" ({key}")) { Some(key) } else { None }
+}
+
+/// Such brackets can also describe the node. That is likely if the key is a variable of Raft, or a word that follows every log.
+fn check_keys(logs: &[&Row]) -> Result<(), Unreadable> {
+    let keys: Vec<Option<String>> = logs.iter().map(|row| key_after_log(row)).collect();
+    let follows_every_log = keys.len() > 1 && keys.iter().all(|key| *key == keys[0]);
+    for (row, key) in logs.iter().zip(keys) {
+        let Some(key) = key else { continue };
         if means(&key, means_committed) {
             return Err(row.refuse(which_are_committed()));
         }
-        if means(&key, |word| matches!(word, "currentterm" | "votedfor" | "nextindex" | "matchindex")) {
-            return Err(row.refuse(t!("“{key}” is a variable of a node, not a key. Put a # before it.", key)));
+        let is_state = names_variable(&key) || means(&key, means_state) || key.eq_ignore_ascii_case("status");
+        if is_state || (follows_every_log && key.chars().count() > 1) {
+            return Err(row.refuse(t!(
+                "Does the last entry write the key “{key}”? Then remove the space before the bracket. Otherwise, put a # before it.",
+                key
+            )));
         }
     }
     Ok(())

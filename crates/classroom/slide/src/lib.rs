@@ -127,7 +127,7 @@ impl Slide {
         slide.name_nodes();
         slide.share_values();
         slide.verdict = slide.search();
-        slide.check_commits(&left_out::commit_indexes(text, slide.rows.len()))?;
+        slide.check_commits(&left_out::commit_indexes(text, &slide.rows))?;
         let least = slide.least_term();
         let is_behind = |row: &Row| (1..least).contains(&row.stage.term);
         if slide.rows.iter().any(|row| row.stage.leads && is_behind(row)) {
@@ -144,7 +144,8 @@ impl Slide {
         let counts_from_zero = self.readings.contains(&Reading::IndexesFromZero);
         let mut other = self.clone();
         for (place, row) in other.rows.iter_mut().enumerate() {
-            let own = listed.get(place).map_or(0, |index| index.saturating_add(counts_from_zero.into()));
+            let own =
+                if listed[place] == 0 { 0 } else { listed[place].saturating_add(counts_from_zero.into()) };
             let in_row = left_out::highest_commit(row, counts_from_zero).max(row.stage.commit);
             row.stage.commit = own.min(row.stage.log.len() as Index).max(in_row);
         }

@@ -1,7 +1,7 @@
 //! Texts in which a line is not a row: lists of lists from a program, and copies from a PDF that have lost their line ends.
 
 use super::grid::{Line, cells_of_csv};
-use super::words::{is_number, means, means_committed, means_state};
+use super::words::{is_number, names_variable};
 use super::{label, pair, plain};
 
 /// A name and a log that a PDF has glued together have at least so many digits.
@@ -96,8 +96,7 @@ fn starts_of_names(text: &str) -> Vec<usize> {
     }
     let before = &text[..starts.first().copied().unwrap_or(0)];
     // The keys and values in brackets can look like names, and `nextIndex: S2=4, S3=3` has no logs.
-    let is_state = means(before, means_state) || means(before, means_committed);
-    if before.contains('(') || is_state { Vec::new() } else { starts }
+    if before.contains('(') || names_variable(before) { Vec::new() } else { starts }
 }
 
 fn split_while(text: &str, belongs: fn(char) -> bool) -> (&str, &str) {

@@ -8,7 +8,7 @@ use super::markup::error_cell;
 use super::name::Shape;
 use super::reading::Reading;
 use super::row::{Part, Row};
-use super::words::is_number;
+use super::words::{is_number, names_variable};
 use super::{
     NODES_MAX, Unreadable, columns, correction, fit, holes, left_out, pairs, remark, row_reader, stacked,
 };
@@ -94,7 +94,8 @@ impl Sheet {
             let log = self.rows.last_mut().map_or(&mut [][..], |above| &mut above.stage.log);
             let is_waiting =
                 log.len() == row.commands.len() && log.iter().all(|entry| entry.operation.is_none());
-            if row.commands.is_empty() || !is_waiting {
+            let has_variables = row.written.split_once(':').is_some_and(|(title, _)| names_variable(title));
+            if row.commands.is_empty() || !is_waiting || has_variables {
                 self.rows.push(row);
                 continue;
             }

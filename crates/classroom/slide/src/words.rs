@@ -195,6 +195,16 @@ pub(crate) fn means_state(word: &str) -> bool {
     is_index || means_term(word) || matches!(word, "vote" | "votedfor" | "role" | "state")
 }
 
+/// Whether this text is only the name of a variable that each node has, as before the values in `nextIndex: S2=4, S3=3`.
+pub(crate) fn names_variable(text: &str) -> bool {
+    /// As in `Last committed index`. A longer text is a sentence, such as a question.
+    const WORDS_MAX: usize = 3;
+    let is_variable = |word: &str| {
+        means_committed(word) || matches!(word, "currentterm" | "votedfor" | "nextindex" | "matchindex")
+    };
+    text.split_whitespace().count() <= WORDS_MAX && !text.contains(['?', '？']) && means(text, is_variable)
+}
+
 pub(crate) fn means_command(word: &str) -> bool {
     matches!(word.trim_end_matches('s'), "command" | "cmd" | "op" | "operation" | "comando" | "命令")
 }
