@@ -165,8 +165,13 @@ fn a_document_does_not_replace_the_picture_of_another_one() {
         );
     }
     folder.succeed("markdown a/index.md --pictures ../img");
-    let both = "markdown a/index.md b/index.md --pictures ../img";
-    folder.assert_keeps(both, "img/index-a-scenario.svg", "another file has a picture");
+    let picture = "img/index-a-scenario.svg";
+    folder.assert_keeps("markdown b/index.md --pictures ../img", picture, "is not replaced");
+
+    let before = folder.read(picture);
+    folder.write("a/index.md", &folder.text("a/index.md").replace("nodes 3", "nodes 4"));
+    folder.succeed("markdown a/index.md --pictures ../img");
+    assert!(folder.read(picture) != before, "its own picture is drawn again");
 }
 
 /// The text, followed by the content of each link to a scenario in it.
