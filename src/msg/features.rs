@@ -269,8 +269,11 @@ pub enum EditorMsg {
     Linked(bool),
     /// Play the lesson on the stage.
     Play,
-    /// Replace the text by this correction of it, and play that. The user can get the old text back.
-    PlayInstead(String),
+    /// Play a text that came from the editor in this edition. If it is still there, it gets the line `edition`.
+    PlayIn {
+        text: String,
+        edition: Edition,
+    },
 }
 
 #[derive(Clone, Debug)]

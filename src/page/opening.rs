@@ -165,10 +165,11 @@ impl Page {
         if !notice.ends_with(&earlier_edition_passes(edition)) {
             return None;
         }
-        let text = with_edition(&written.played.text, edition);
+        let text = written.played.text.clone();
         if written.asker == Asker::Author {
-            return Some((edition, Msg::Editor(EditorMsg::PlayInstead(text))));
+            return Some((edition, Msg::Editor(EditorMsg::PlayIn { text, edition })));
         }
+        let text = with_edition(&text, edition);
         Some((edition, Msg::Sharing(SharingMsg::OpenText { text, plays: false })))
     }
 

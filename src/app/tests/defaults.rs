@@ -45,6 +45,11 @@ fn one_press_plays_a_failing_scenario_in_the_edition_in_which_it_passes() {
     let mut lab = in_editor(FAILS);
     lab.run("#use-edition");
     assert_eq!(lab.app.editor.writing.text.as_str(), FAILS.replace("seed 6", "edition 3\nseed 6"));
+
+    let mut lab = in_editor(FAILS);
+    lab.send(Msg::Editor(EditorMsg::Typed(TASK.into())));
+    lab.run("#use-edition");
+    assert_eq!((lab.session().edition(), lab.app.editor.writing.text.as_str()), (Edition::RECOVERY, TASK));
 }
 
 #[test]

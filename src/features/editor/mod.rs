@@ -5,13 +5,14 @@ pub mod view;
 
 use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
+use recraft_scenario::with_edition;
 use recraft_worker::{Answer, Request};
 
 use crate::activity::Asker;
 use crate::browser::{self, Timeout};
 use crate::features::sharing::model::NewLink;
 use crate::keep::{self, TypedText};
-use crate::msg::{Dialog, EditorMsg, Msg, StartAt};
+use crate::msg::{Dialog, EditorMsg, Msg, SharingMsg, StartAt};
 use crate::page::Page;
 use crate::page::opening::FORWARD;
 use crate::ui::place::{before, place_of};
@@ -99,10 +100,16 @@ impl Editor {
                 );
             }
             EditorMsg::Play => self.play(page),
-            EditorMsg::PlayInstead(text) => {
+            EditorMsg::PlayIn { text, edition } => {
                 self.open(page);
-                self.put_text(text, page);
-                self.play(page);
+                let corrected = with_edition(&text, edition);
+                if self.writing.text.as_str() == text {
+                    self.typed(corrected, page);
+                    self.play(page);
+                } else {
+                    // The author has written on since then.
+                    page.on.emit(Msg::Sharing(SharingMsg::OpenText { text: corrected, plays: false }));
+                }
             }
         }
     }
