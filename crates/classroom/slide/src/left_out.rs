@@ -169,39 +169,62 @@ pub(crate) fn highest_commit(row: &Row, counts_from_zero: bool) -> Index {
     in_pairs.chain(in_texts).max().unwrap_or(0).min(entries)
 }
 
-/// The commit index of each log, from the lines that have only numbers after a title such as `commitIndex`. A number belongs to the
-/// name before it. Without names, a title counts if it has one number for each log, in one line or in several.
+/// The commit index of each log, from the lines with a title such as `commitIndex`. A number belongs to the log whose name is before
+/// it. Other numbers count if their title has one for each log, in one line or in several.
 pub(crate) fn commit_indexes(text: &str, logs: &[Row]) -> Vec<Index> {
     let mut indexes = vec![0; logs.len()];
-    let mut unnamed: BTreeMap<String, Vec<Index>> = BTreeMap::new();
-    let log_called = |word: &str| logs.iter().position(|log| log.name.eq_ignore_ascii_case(word));
-    let is_value = |word: &&str| is_number(word) || log_called(word).is_some();
-    for line in text.lines().filter(|line| !line.contains(['?', '？'])) {
-        let line = &line[..comment_start(line).unwrap_or(line.len())];
-        let words: Vec<&str> =
-            line.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-        let (title, values) = words.split_at(words.iter().take_while(|word| !is_value(word)).count());
-        let has_meaning = |meaning| title.iter().any(|word| means(word, meaning));
-        let is_title =
-            names_variable(&title.join(" ")) && has_meaning(means_committed) && !has_meaning(means_not_now);
-        if !is_title || !values.iter().all(is_value) {
+    let mut in_order: BTreeMap<String, Vec<Index>> = BTreeMap::new();
+    for line in text.lines() {
+        let Some((title, values)) = commit_line(&line[..comment_start(line).unwrap_or(line.len())]) else {
             continue;
-        }
-        let mut owner = None;
-        for word in values {
-            match (word.parse::<Index>(), owner.take()) {
-                (Ok(index), Some(log)) => indexes[log] = index.max(indexes[log]),
-                (Ok(index), None) => unnamed.entry(title.concat()).or_default().push(index),
-                (Err(_), _) => owner = log_called(word),
+        };
+        for (name, index) in values {
+            match logs.iter().position(|log| !name.is_empty() && letters_and_digits(&log.name) == name) {
+                Some(log) => indexes[log] = index.max(indexes[log]),
+                None => in_order.entry(title.clone()).or_default().push(index),
             }
         }
     }
-    for list in unnamed.values().filter(|list| list.len() == logs.len()) {
+    for list in in_order.values().filter(|list| list.len() == logs.len()) {
         for (highest, index) in indexes.iter_mut().zip(list) {
             *highest = (*highest).max(*index);
         }
     }
     indexes
+}
+
+/// The title of a line such as `commitIndex: 3 2` or `commitIndex: S1=3, S2=2`, and each number with its name, which can be empty.
+fn commit_line(line: &str) -> Option<(String, Vec<(String, Index)>)> {
+    let first_digit = line.find(|c: char| c.is_ascii_digit())?;
+    let (title, values) = line.split_at(line[..first_digit].find([':', '：', '=']).unwrap_or(first_digit));
+    let title_words: Vec<&str> =
+        title.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let has_meaning = |meaning| title_words.iter().any(|word| means(word, meaning));
+    let is_title =
+        names_variable(&title_words.join(" ")) && has_meaning(means_committed) && !has_meaning(means_not_now);
+    if !is_title || line.contains(['?', '？']) {
+        return None;
+    }
+    let values = values.trim_start_matches([':', '：', '=']);
+    let mut pieces = values.split(['=', ':', '：']);
+    let mut name = pieces.next()?;
+    let mut named = Vec::new();
+    for piece in pieces.map(str::trim_start) {
+        let (number, next_name) =
+            piece.split_at(piece.find(|c: char| !c.is_ascii_digit()).unwrap_or(piece.len()));
+        named.push((letters_and_digits(name), number.parse().ok()?));
+        name = next_name;
+    }
+    if named.is_empty() {
+        for number in values.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()) {
+            named.push((String::new(), number.parse().ok()?));
+        }
+    }
+    Some((title_words.concat(), named))
+}
+
+fn letters_and_digits(text: &str) -> String {
+    text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "")
 }
 
 pub(crate) fn which_are_committed() -> String {
@@ -212,26 +235,44 @@ pub(crate) fn which_are_committed() -> String {
 fn key_after_log(row: &Row) -> Option<String> {
     let Some(Operation::Put { key, .. }) = &row.stage.log.last()?.operation else { return None };
     let key = key.to_string();
-    let has_other_writes = row.stage.log.iter().rev().skip(1).any(|entry| entry.operation.is_some());
-    if !has_other_writes && row.written.contains(&format!(" ({key}")) { Some(key) } else { None }
+    let (before, _) = row.written.rsplit_once(&key)?;
+    // A full-width bracket includes its space.
+    let before = before.trim_end();
+    if before.ends_with(" (") || before.ends_with('（') { Some(key) } else { None }
 }
 
-/// Such brackets can also describe the node. That is likely if the key is a variable of Raft, or a word that follows every log.
+/// Brackets that are read as a write can describe the node instead. They do if the key is a variable of Raft. After a log, they
+/// may if the key is a word such as `role`, or one that only the last entry of every log has.
 fn check_keys(logs: &[&Row]) -> Result<(), Unreadable> {
     let keys: Vec<Option<String>> = logs.iter().map(|row| key_after_log(row)).collect();
-    let follows_every_log = keys.len() > 1 && keys.iter().all(|key| *key == keys[0]);
+    let writes = logs.iter().flat_map(|row| &row.stage.log).filter(|entry| entry.operation.is_some()).count();
+    let follows_every_log = keys.len() > 1 && keys.len() == writes && keys.iter().all(|key| *key == keys[0]);
     for (row, key) in logs.iter().zip(keys) {
+        row.stage
+            .log
+            .iter()
+            .filter_map(|entry| entry.operation.as_ref())
+            .try_for_each(|write| check_write(row, write))?;
         let Some(key) = key else { continue };
-        if means(&key, means_committed) {
-            return Err(row.refuse(which_are_committed()));
-        }
-        let is_state = names_variable(&key) || means(&key, means_state) || key.eq_ignore_ascii_case("status");
+        let is_state = means(&key, means_state) || key.eq_ignore_ascii_case("status");
         if is_state || (follows_every_log && key.chars().count() > 1) {
             return Err(row.refuse(t!(
                 "Does the last entry write the key “{key}”? Then remove the space before the bracket. Otherwise, put a # before it.",
                 key
             )));
         }
+    }
+    Ok(())
+}
+
+fn check_write(row: &Row, operation: &Operation) -> Result<(), Unreadable> {
+    let Operation::Put { key, value } = operation else { return Ok(()) };
+    let key = key.to_string();
+    if means(&key, means_committed) {
+        return if is_number(&value.to_string()) { Err(row.refuse(which_are_committed())) } else { Ok(()) };
+    }
+    if names_variable(&key) {
+        return Err(row.refuse(t!("“{key}” is a variable of a node, not a key. Put a # before it.", key)));
     }
     Ok(())
 }

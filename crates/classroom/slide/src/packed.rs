@@ -1,5 +1,7 @@
 //! Texts in which a line is not a row: lists of lists from a program, and copies from a PDF that have lost their line ends.
 
+use std::collections::BTreeSet;
+
 use super::grid::{Line, cells_of_csv};
 use super::words::{is_number, names_variable};
 use super::{label, pair, plain};
@@ -51,10 +53,17 @@ fn inside_of(text: &str) -> Option<&str> {
 
 /// Cuts each line that has several logs, and puts a blank after names that are glued to their logs.
 pub(crate) fn one_log_in_each(lines: Vec<Line>) -> Vec<Line> {
+    let first_word = |text: &str| split_while(text, char::is_alphanumeric).0.to_owned();
+    let labels: BTreeSet<String> = lines.iter().map(|line| first_word(&line.text)).collect();
     let mut cut = Vec::new();
     for line in lines {
         let starts = starts_of_names(&line.text);
-        if starts.len() < 2 {
+        // `term: S1=2, S2=3` says more about the logs in other lines.
+        let is_about_rows = starts.first().is_some_and(|&start| {
+            let (name, after) = split_while(&line.text[start..], char::is_alphanumeric);
+            start > 0 && labels.contains(name) && after.trim_start().starts_with('=')
+        });
+        if starts.len() < 2 || is_about_rows {
             cut.push(line);
             continue;
         }
