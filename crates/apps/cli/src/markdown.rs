@@ -1,10 +1,11 @@
 //! `recraft markdown`: replaces the scenarios in Markdown files with figures.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use recraft_figure::{Document, Settings, Style, lab_of, path_address};
+use recraft_figure::{Document, Settings, Style, is_own_picture, lab_of};
 
 use crate::embed::Lab;
 use crate::output::{FileKind, save_in};
@@ -25,12 +26,16 @@ pub(crate) struct Options {
     lab: Lab,
 }
 
+/// The pictures of the documents so far, by their files.
+type Drawn = BTreeMap<PathBuf, String>;
+
 pub(crate) fn run(options: &Options) -> Verdict {
-    let verdicts = options.files.iter().map(|path| Verdict::of(update(path, options)));
+    let mut drawn = Drawn::new();
+    let verdicts = options.files.iter().map(|path| Verdict::of(update(path, options, &mut drawn)));
     verdicts.max().unwrap_or(Verdict::Held)
 }
 
-fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
+fn update(path: &Path, options: &Options, drawn: &mut Drawn) -> Result<Verdict, String> {
     let text = fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))?;
     let name = path.file_stem().unwrap_or_default().to_string_lossy().to_lowercase().replace(' ', "-");
     let prefix = format!("{}/", options.pictures.trim_end_matches('/'));
@@ -55,6 +60,25 @@ fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
         );
     }
     let folder = path.parent().unwrap_or(Path::new("")).join(&options.pictures);
+    if !options.check && !document.pictures.is_empty() {
+        fs::create_dir_all(&folder)
+            .map_err(|error| format!("{} cannot be made: {error}", folder.display()))?;
+    }
+    // Documents in different folders can share the one for their pictures.
+    let real_folder = fs::canonicalize(&folder).unwrap_or_else(|_| folder.clone());
+    for (name, svg) in &document.pictures {
+        let file = real_folder.join(name);
+        // The user has not chosen this name, so a drawing of theirs can have it, too.
+        let is_drawing = fs::read(&file).is_ok_and(|old| !is_own_picture(&String::from_utf8_lossy(&old)));
+        let is_of_other_document = drawn.entry(file).or_insert_with(|| svg.clone()) != svg;
+        if is_drawing || is_of_other_document {
+            return Err(format!(
+                "{}: {} is another picture, so it is not replaced. Give the scenario another title, or choose another folder with --pictures",
+                path.display(),
+                folder.join(name).display()
+            ));
+        }
+    }
     let is_outdated = |file: &Path, content: &str| !fs::read_to_string(file).is_ok_and(|old| old == content);
     let mut pictures = document.pictures;
     pictures.retain(|(name, svg)| is_outdated(&folder.join(name), svg));
@@ -67,17 +91,6 @@ fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
             eprintln!("{}: this is not up to date. Run `recraft markdown` without --check", path.display());
         }
         return Ok(if changed.is_empty() { Verdict::Held } else { Verdict::Failed });
-    }
-    for (name, _) in &pictures {
-        // The user has not chosen this name, and another document or a drawing of theirs can have it.
-        let is_own = text.contains(&format!("]({})", path_address(&format!("{prefix}{name}"))));
-        if !is_own && folder.join(name).exists() {
-            return Err(format!(
-                "{}: this document does not show {} yet, so that file is not replaced. Delete it, or give the scenario another title",
-                path.display(),
-                folder.join(name).display()
-            ));
-        }
     }
     for (name, svg) in &pictures {
         save_in(&folder, name, FileKind::Svg, svg)?;

@@ -34,7 +34,7 @@ pub use block::{Passed, fragment, html, link, with_figures, with_right_figures};
 pub use fences::Block;
 pub use live::{Films, element, element_with_film};
 pub use log::{log_animation, log_diagram, log_picture};
-pub use markdown::{Document, Settings, lab_of};
+pub use markdown::{Document, Settings, is_own_picture, lab_of};
 pub use moments::{captioned, evenly, moment_at, moment_or_end};
 pub use options::Options;
 pub use recraft_film::{data_address, path_address};

@@ -91,6 +91,12 @@ impl Document {
     }
 }
 
+/// Whether an SVG is a picture or a chart that a [`Document`] has made. Their style sheets begin in ways of their own.
+#[must_use]
+pub fn is_own_picture(svg: &str) -> bool {
+    ["<style>.ground{fill:", "<style>svg{--back:"].iter().any(|style| svg.contains(style))
+}
+
 /// The address of the lab that the figures of a file link to.
 #[must_use]
 pub fn lab_of(text: &str) -> Option<&str> {
@@ -137,6 +143,15 @@ mod tests {
             document(&text).unwrap().pictures[0].1.contains(">k1<")
         };
         assert_eq!([has_client(1), has_client(2)], [false, true]);
+    }
+
+    #[test]
+    fn each_kind_of_picture_is_recognised_as_our_own() {
+        let chart = "```recraft\nrecraft scenario 1\nnodes 3\nseeds 2\nmeasure elections within 1s\n```\n";
+        for text in [TEXT, &TEXT.replace("at=300ms", "animate"), chart] {
+            assert!(is_own_picture(&document(text).unwrap().pictures[0].1), "{text}");
+        }
+        assert!(!is_own_picture("<svg role=\"img\"><title>Mine</title><style>.a{fill:red}</style></svg>"));
     }
 
     #[test]

@@ -155,7 +155,7 @@ fn a_link_does_not_hide_its_target_and_a_device_can_be_written() {
 }
 
 #[test]
-fn a_document_does_not_replace_the_picture_of_another_one() {
+fn a_document_replaces_its_own_picture_but_not_a_drawing_or_that_of_another_document() {
     let folder = Folder::new("outputs-pictures");
     for (name, nodes) in [("a", 3), ("b", 5)] {
         fs::create_dir(folder.0.join(name)).unwrap();
@@ -166,12 +166,15 @@ fn a_document_does_not_replace_the_picture_of_another_one() {
     }
     folder.succeed("markdown a/index.md --pictures ../img");
     let picture = "img/index-a-scenario.svg";
-    folder.assert_keeps("markdown b/index.md --pictures ../img", picture, "is not replaced");
+    folder.assert_keeps("markdown a/index.md b/index.md --pictures ../img", picture, "is not replaced");
 
     let before = folder.read(picture);
     folder.write("a/index.md", &folder.text("a/index.md").replace("nodes 3", "nodes 4"));
     folder.succeed("markdown a/index.md --pictures ../img");
     assert!(folder.read(picture) != before, "its own picture is drawn again");
+
+    folder.write(picture, "<svg>My drawing</svg>");
+    folder.assert_keeps("markdown a/index.md --pictures ../img", picture, "is not replaced");
 }
 
 /// The text, followed by the content of each link to a scenario in it.
