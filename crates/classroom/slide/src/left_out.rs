@@ -7,6 +7,7 @@ use recraft_i18n::t;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::Index;
+use recraft_scenario::typed;
 
 use super::markup::comment_start;
 use super::row::{Part, Row, indexes_or_terms};
@@ -169,62 +170,86 @@ pub(crate) fn highest_commit(row: &Row, counts_from_zero: bool) -> Index {
     in_pairs.chain(in_texts).max().unwrap_or(0).min(entries)
 }
 
-/// The commit index of each log, from the lines with a title such as `commitIndex`. A number belongs to the log whose name is before
-/// it. Other numbers count if their title has one for each log, in one line or in several.
+/// The highest commit index that each log can have, according to the lines with a title such as `commitIndex`. Numbers belong to
+/// the logs that their line names. Otherwise, a title needs one number for each log, in one line or in several. If it has not, they
+/// go to the most up-to-date log, because that contains every committed entry.
 pub(crate) fn commit_indexes(text: &str, logs: &[Row]) -> Vec<Index> {
+    let names: Vec<Vec<String>> = logs.iter().map(|log| lowercase_words(&log.name)).collect();
     let mut indexes = vec![0; logs.len()];
-    let mut in_order: BTreeMap<String, Vec<Index>> = BTreeMap::new();
-    for line in text.lines() {
-        let Some((title, values)) = commit_line(&line[..comment_start(line).unwrap_or(line.len())]) else {
+    let mut unnamed: BTreeMap<String, Vec<Index>> = BTreeMap::new();
+    for (line, number) in typed::lines(text).into_iter().zip(1..) {
+        let line = &line[..comment_start(line).unwrap_or(line.len())];
+        let Some(CommitLine { title, owners, numbers }) = CommitLine::read(line, &names) else { continue };
+        if logs.iter().any(|log| log.line == number && log.written.trim() == line.trim()) {
             continue;
-        };
-        for (name, index) in values {
-            match logs.iter().position(|log| !name.is_empty() && letters_and_digits(&log.name) == name) {
-                Some(log) => indexes[log] = index.max(indexes[log]),
-                None => in_order.entry(title.clone()).or_default().push(index),
-            }
+        }
+        if owners.is_empty() {
+            unnamed.entry(title).or_default().extend(numbers);
+        } else {
+            assign(&mut indexes, &owners, &numbers);
         }
     }
-    for list in in_order.values().filter(|list| list.len() == logs.len()) {
-        for (highest, index) in indexes.iter_mut().zip(list) {
-            *highest = (*highest).max(*index);
-        }
+    let all: Vec<usize> = (0..logs.len()).collect();
+    let recency = |log: &Row| (log.stage.log.last().map(|entry| entry.term), log.stage.log.len());
+    let most_up_to_date = all.iter().copied().max_by_key(|&log| recency(&logs[log]));
+    for numbers in unnamed.values() {
+        let owners = if numbers.len() == logs.len() { &all } else { most_up_to_date.as_slice() };
+        assign(&mut indexes, owners, numbers);
     }
     indexes
 }
 
-/// The title of a line such as `commitIndex: 3 2` or `commitIndex: S1=3, S2=2`, and each number with its name, which can be empty.
-fn commit_line(line: &str) -> Option<(String, Vec<(String, Index)>)> {
-    let first_digit = line.find(|c: char| c.is_ascii_digit())?;
-    let (title, values) = line.split_at(line[..first_digit].find([':', '：', '=']).unwrap_or(first_digit));
-    let title_words: Vec<&str> =
-        title.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let has_meaning = |meaning| title_words.iter().any(|word| means(word, meaning));
-    let is_title =
-        names_variable(&title_words.join(" ")) && has_meaning(means_committed) && !has_meaning(means_not_now);
-    if !is_title || line.contains(['?', '？']) {
-        return None;
+/// Raises the index of each owner to its number, or to the highest one if there is not one number for each.
+fn assign(indexes: &mut [Index], owners: &[usize], numbers: &[Index]) {
+    let highest = numbers.iter().copied().max().unwrap_or(0);
+    for (nth, &log) in owners.iter().enumerate() {
+        let number = if numbers.len() == owners.len() { numbers[nth] } else { highest };
+        indexes[log] = indexes[log].max(number);
     }
-    let values = values.trim_start_matches([':', '：', '=']);
-    let mut pieces = values.split(['=', ':', '：']);
-    let mut name = pieces.next()?;
-    let mut named = Vec::new();
-    for piece in pieces.map(str::trim_start) {
-        let (number, next_name) =
-            piece.split_at(piece.find(|c: char| !c.is_ascii_digit()).unwrap_or(piece.len()));
-        named.push((letters_and_digits(name), number.parse().ok()?));
-        name = next_name;
-    }
-    if named.is_empty() {
-        for number in values.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()) {
-            named.push((String::new(), number.parse().ok()?));
-        }
-    }
-    Some((title_words.concat(), named))
 }
 
-fn letters_and_digits(text: &str) -> String {
-    text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "")
+/// A line such as `commitIndex: 3 2`, `commitIndex: S1=3, S2=2` or `S1.commitIndex = 3`. Its punctuation does not matter.
+#[derive(Default)]
+struct CommitLine {
+    /// The words before the first number, without the names.
+    title: String,
+    /// The logs that it names.
+    owners: Vec<usize>,
+    numbers: Vec<Index>,
+}
+
+impl CommitLine {
+    fn read(text: &str, names: &[Vec<String>]) -> Option<Self> {
+        let words = lowercase_words(text);
+        let mut line = Self::default();
+        let mut title = Vec::new();
+        let mut rest = &words[..];
+        while let Some(word) = rest.first() {
+            let mut length = 1;
+            if let Ok(number) = word.parse() {
+                line.numbers.push(number);
+            } else if let Some(log) = names.iter().position(|name| !name.is_empty() && rest.starts_with(name))
+            {
+                line.owners.push(log);
+                length = names[log].len();
+            } else if line.numbers.is_empty() {
+                title.push(word.as_str());
+            }
+            rest = &rest[length..];
+        }
+        line.title = title.join(" ");
+        let has_meaning = |meaning| title.iter().any(|word| means(word, meaning));
+        let is_title =
+            names_variable(&line.title) && has_meaning(means_committed) && !has_meaning(means_not_now);
+        if is_title && !text.contains(['?', '？']) { Some(line) } else { None }
+    }
+}
+
+fn lowercase_words(text: &str) -> Vec<String> {
+    text.split(|c: char| !c.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .map(str::to_lowercase)
+        .collect()
 }
 
 pub(crate) fn which_are_committed() -> String {

@@ -53,8 +53,9 @@ fn inside_of(text: &str) -> Option<&str> {
 
 /// Cuts each line that has several logs, and puts a blank after names that are glued to their logs.
 pub(crate) fn one_log_in_each(lines: Vec<Line>) -> Vec<Line> {
-    let first_word = |text: &str| split_while(text, char::is_alphanumeric).0.to_owned();
-    let labels: BTreeSet<String> = lines.iter().map(|line| first_word(&line.text)).collect();
+    let with_logs = lines.iter().filter(|line| starts_of_names(&line.text).first() == Some(&0));
+    let labels: BTreeSet<String> =
+        with_logs.map(|line| split_while(&line.text, char::is_alphanumeric).0.to_owned()).collect();
     let mut cut = Vec::new();
     for line in lines {
         let starts = starts_of_names(&line.text);

@@ -94,7 +94,8 @@ impl Sheet {
             let log = self.rows.last_mut().map_or(&mut [][..], |above| &mut above.stage.log);
             let is_waiting =
                 log.len() == row.commands.len() && log.iter().all(|entry| entry.operation.is_none());
-            let has_variables = row.written.split_once(':').is_some_and(|(title, _)| names_variable(title));
+            let has_variables =
+                row.written.split_once([':', '=']).is_some_and(|(title, _)| names_variable(title));
             if row.commands.is_empty() || !is_waiting || has_variables {
                 self.rows.push(row);
                 continue;

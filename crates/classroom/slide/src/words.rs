@@ -199,10 +199,11 @@ pub(crate) fn means_state(word: &str) -> bool {
 pub(crate) fn names_variable(text: &str) -> bool {
     /// As in `Last committed index`. A longer text is a sentence, such as a question.
     const WORDS_MAX: usize = 3;
-    let is_variable = |word: &str| {
-        means_committed(word) || matches!(word, "currentterm" | "votedfor" | "nextindex" | "matchindex")
-    };
-    text.split_whitespace().count() <= WORDS_MAX && !text.contains(['?', '？']) && means(text, is_variable)
+    let is_other = |word: &str| matches!(word, "currentterm" | "votedfor" | "nextindex" | "matchindex");
+    let has_variable = means(text, means_committed)
+        || means(text, is_other)
+        || text.split_whitespace().any(|word| means(word, is_other));
+    has_variable && text.split_whitespace().count() <= WORDS_MAX && !text.contains(['?', '？'])
 }
 
 pub(crate) fn means_command(word: &str) -> bool {

@@ -362,11 +362,7 @@ fn history_says_how_it_reads_the_logs_and_how_to_change_that() {
             "Line 1 is read as the indexes. To read it as a log, write `log:` before its numbers.",
         ),
         ("Current term: 3 / S1: 1 1 2 / S2: 1 1 2 / S3: 1 1", 0, "Line 1 is left out: it is not a log."),
-        (
-            "commitIndex: 3 / S1: 1 1 2 / S2: 1 1",
-            0,
-            "does not fit the other rows. To read it as a log, write",
-        ),
+        ("Points: 3 / S1: 1 1 2 / S2: 1 1", 0, "does not fit the other rows. To read it as a log, write"),
         ("votedFor log: 1 / S1: 1 1 / S2: 1", 0, "Line 1 is read as a log. To leave it out, begin it with"),
         (
             "S1: 1 2 / S2: 1 1 2 / S3: 1",

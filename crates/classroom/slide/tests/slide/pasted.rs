@@ -190,10 +190,10 @@ fn numbered_headings_are_not_called_nodes() {
 fn no_heading_becomes_a_node_without_a_note() {
     let headings = [
         "Current term: 3",
-        "lastApplied: 3",
+        "lastApplied: 2",
         "Question 3",
-        "commitIndex: 3",
-        "Commit index: 3",
+        "commitIndex: 2",
+        "Commit index: 2",
         "Q3: 1",
         "currentTerm: 3 3",
         "Leader: 2",
