@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use recraft_figure::{Document, Settings, Style, is_own_picture, lab_of};
+use recraft_figure::{Document, Settings, Style, is_own_picture, lab_of, path_address};
 
 use crate::embed::Lab;
 use crate::output::{FileKind, save_in};
@@ -68,12 +68,14 @@ fn update(path: &Path, options: &Options, drawn: &mut Drawn) -> Result<Verdict, 
     let real_folder = fs::canonicalize(&folder).unwrap_or_else(|_| folder.clone());
     for (name, svg) in &document.pictures {
         let file = real_folder.join(name);
-        // The user has not chosen this name, so a drawing of theirs can have it, too.
-        let is_drawing = fs::read(&file).is_ok_and(|old| !is_own_picture(&String::from_utf8_lossy(&old)));
-        let is_of_other_document = drawn.entry(file).or_insert_with(|| svg.clone()) != svg;
-        if is_drawing || is_of_other_document {
+        // The user has not chosen this name, so a drawing of theirs or the picture of another document can have it, too.
+        let is_shown = text.contains(&format!("]({})", path_address(&format!("{prefix}{name}"))));
+        let can_replace = |old: &str| old == svg || (is_shown && is_own_picture(old));
+        let is_taken = fs::read(&file).is_ok_and(|old| !can_replace(&String::from_utf8_lossy(&old)));
+        let is_shared = drawn.entry(file).or_insert_with(|| svg.clone()) != svg;
+        if is_taken || is_shared {
             return Err(format!(
-                "{}: {} is another picture, so it is not replaced. Give the scenario another title, or choose another folder with --pictures",
+                "{}: {} is another picture, so it is not replaced. Give the scenario another title, or delete that file if nothing needs it",
                 path.display(),
                 folder.join(name).display()
             ));

@@ -23,6 +23,8 @@ pub struct Block<'a> {
     pub line: usize,
     /// The complete text of the block, with the figure that was made from it.
     pub whole: &'a str,
+    /// The figure that was made from it.
+    figure: &'a str,
     /// What each line of a list or quotation begins with.
     margin: String,
 }
@@ -34,6 +36,25 @@ impl Block<'_> {
     /// The number of characters before each line of the scenario.
     pub(crate) fn indentation(&self) -> usize {
         self.margin.chars().count()
+    }
+
+    /// Whether its figure has more than a picture with a link, such as a caption that the author has added.
+    pub(crate) fn has_additions(&self) -> bool {
+        let lines = self.figure.lines().map(|line| line.trim_start_matches([' ', '\t', '>']));
+        let markdown = lines.collect::<Vec<_>>().join("\n").replace(END, "");
+        let mut events = Parser::new(&markdown);
+        let mut pictures = 0;
+        while let Some(event) = events.next() {
+            match event {
+                Event::Start(Tag::Image { .. }) => {
+                    pictures += 1;
+                    events.find(|event| *event == Event::End(TagEnd::Image));
+                }
+                Event::Start(Tag::Paragraph | Tag::Link { .. }) | Event::End(_) => {}
+                _ => return true,
+            }
+        }
+        pictures > 1
     }
 
     /// Writes a text so that it can replace the block: in the same list or quotation, with the same line ends.
@@ -61,23 +82,21 @@ pub(crate) fn pieces(text: &str) -> Vec<Piece<'_>> {
         let found = match event {
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
                 let inside = content(&mut events, TagEnd::CodeBlock);
-                ours(&info).map(|options| (options.to_owned(), inside, line_end(text, place.end)))
+                ours(&info).map(|options| (options.to_owned(), inside, ""))
             }
-            Event::Start(Tag::HtmlBlock) => {
-                comment(&content(&mut events, TagEnd::HtmlBlock)).map(|(options, inside)| {
-                    let end = line_end(text, place.end);
-                    (options, inside, end + figure(&text[end..]))
-                })
-            }
+            Event::Start(Tag::HtmlBlock) => comment(&content(&mut events, TagEnd::HtmlBlock))
+                .map(|(options, inside)| (options, inside, figure(&text[line_end(text, place.end)..]))),
             _ => None,
         };
-        let Some((options, inside, end)) = found else { continue };
+        let Some((options, inside, figure)) = found else { continue };
+        let end = line_end(text, place.end) + figure.len();
         pieces.push(Piece::Text(&text[begin..place.start]));
         pieces.push(Piece::Block(Block {
             options,
             text: inside,
             line: text[..place.start].matches('\n').count() + 1,
             whole: &text[place.start..end],
+            figure,
             margin: margin(text, place.start),
         }));
         begin = end;
@@ -104,10 +123,10 @@ fn comment(text: &str) -> Option<(String, String)> {
     Some((options.to_owned(), end.to_owned()))
 }
 
-/// The length of the figure after a comment, in bytes.
-fn figure(after: &str) -> usize {
-    let Some(place) = after.find(END) else { return 0 };
-    if after[..place].contains("<!-- recraft") { 0 } else { line_end(after, place + END.len()) }
+/// The figure after a comment, including its last line. It is empty if there is none yet.
+fn figure(after: &str) -> &str {
+    let Some(place) = after.find(END) else { return "" };
+    if after[..place].contains("<!-- recraft") { "" } else { &after[..line_end(after, place + END.len())] }
 }
 
 /// The end of the line with this place, after its line break.

@@ -50,6 +50,9 @@ impl Document {
         if block.text.contains("-->") {
             return Err("a scenario in a Markdown file cannot contain `-->`".into());
         }
+        if block.has_additions() {
+            return Err(format!("this figure contains more than its picture. Move the rest below `{END}`"));
+        }
         if told.scenario.task.as_ref().is_some_and(|task| task.solution_line.is_some()) {
             self.solutions.push(block.line);
         }
@@ -152,6 +155,19 @@ mod tests {
             assert!(is_own_picture(&document(text).unwrap().pictures[0].1), "{text}");
         }
         assert!(!is_own_picture("<svg role=\"img\"><title>Mine</title><style>.a{fill:red}</style></svg>"));
+    }
+
+    #[test]
+    fn what_an_author_adds_to_a_figure_is_not_deleted() {
+        let made = document(TEXT).unwrap().text;
+        for added in ["*Figure 1*\n\n", "![Mine](mine.png)\n", "<!-- check this -->\n", "[More](more.md)\n"] {
+            let errors = document(&made.replace(END, &format!("{added}{END}"))).unwrap_err();
+            assert!(errors[0].ends_with("Move the rest below `<!-- /recraft -->`"), "{added}: {errors:?}");
+        }
+        assert!(document(&made.replace("Lab\")", "Lab\") A caption.")).is_err());
+        assert!(document(&made.replace(END, &format!("{END} A caption."))).is_err());
+        let with_signs = document(&TEXT.replace("A crash", "A [crash] of *n_1* <&> `x` ![y](z)")).unwrap();
+        assert_eq!(document(&with_signs.text).unwrap(), with_signs);
     }
 
     #[test]

@@ -166,6 +166,7 @@ fn a_document_replaces_its_own_picture_but_not_a_drawing_or_that_of_another_docu
     }
     folder.succeed("markdown a/index.md --pictures ../img");
     let picture = "img/index-a-scenario.svg";
+    folder.assert_keeps("markdown b/index.md --pictures ../img", picture, "is not replaced");
     folder.assert_keeps("markdown a/index.md b/index.md --pictures ../img", picture, "is not replaced");
 
     let before = folder.read(picture);
