@@ -9,7 +9,7 @@ use recraft_sim::stage::StagedEntry;
 use super::name::Shape;
 use super::reading::{Place, Reading};
 use super::row::{Part, Row};
-use super::words::{means, means_names, means_state, names_variable};
+use super::words::{means, means_names, means_state, mentions_variable};
 use super::{NODES_MAX, Unreadable, shortened};
 
 /// Without any names, a first row that counts from 1 has the indexes if it has at least so many numbers.
@@ -56,9 +56,8 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
 /// A row that has no entries is still meant as a log if it has a name such as `S3`. It gets an error.
 fn part_by_itself(row: &Row) -> Part {
     let has_wrong_entries = row.is_bare() && row.flaw.is_some();
-    // As in `commitIndex[S1] = 3`. But `S1 committed: 1` can be a log.
-    let can_be_log = row.says_log || row.stage.log.len() != 1 || row.name.ends_with(" committed");
-    let is_variable = !can_be_log && names_variable(&row.name);
+    // As in `commitIndex[S1] = 3`.
+    let is_variable = row.stage.log.len() == 1 && !row.says_log && mentions_variable(&row.name);
     if row.says_index {
         // `index 3, term 2` is about one entry.
         let mentions_entry = row.stage.log.len() == 1 && row.stage.term > 0;

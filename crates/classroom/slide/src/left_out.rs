@@ -13,7 +13,7 @@ use super::markup::comment_start;
 use super::row::{Part, Row, indexes_or_terms};
 use super::words::{
     Word, is_number, means, means_command, means_committed, means_empty, means_not_now, means_state,
-    names_variable, words,
+    mentions_variable, names_variable, words,
 };
 use super::{Unreadable, remark, shortened};
 
@@ -170,60 +170,71 @@ pub(crate) fn highest_commit(row: &Row, counts_from_zero: bool) -> Index {
     in_pairs.chain(in_texts).max().unwrap_or(0).min(entries)
 }
 
-/// The highest commit index that each log can have, according to the lines with a title such as `commitIndex`. Numbers belong to
-/// the logs that their line names. Otherwise, a title needs one number for each log, in one line or in several. If it has not, they
-/// go to the most up-to-date log, because that contains every committed entry.
+/// The highest commit index that each log can have, according to the lines with a title such as `commitIndex`. A line needs one
+/// number for each log that it names. Without names, a title needs one for each log, in one line or in several. A single number
+/// goes to the most up-to-date log, because that contains every committed entry. Any other number can belong to any log.
 pub(crate) fn commit_indexes(text: &str, logs: &[Row]) -> Vec<Index> {
     let names: Vec<Vec<String>> = logs.iter().map(|log| lowercase_words(&log.name)).collect();
-    let mut indexes = vec![0; logs.len()];
-    let mut unnamed: BTreeMap<String, Vec<Index>> = BTreeMap::new();
-    for (line, number) in typed::lines(text).into_iter().zip(1..) {
-        let line = &line[..comment_start(line).unwrap_or(line.len())];
-        let Some(CommitLine { title, owners, numbers }) = CommitLine::read(line, &names) else { continue };
-        if logs.iter().any(|log| log.line == number && log.written.trim() == line.trim()) {
-            continue;
-        }
-        if owners.is_empty() {
-            unnamed.entry(title).or_default().extend(numbers);
-        } else {
-            assign(&mut indexes, &owners, &numbers);
+    let mut lines = Vec::new();
+    let mut unnamed: BTreeMap<String, CommitLine> = BTreeMap::new();
+    for (text, number) in typed::lines(text).into_iter().zip(1..) {
+        let text = &text[..comment_start(text).unwrap_or(text.len())];
+        let is_log = logs.iter().any(|log| log.line == number && log.written.trim() == text.trim());
+        match CommitLine::read(text, &names) {
+            Some(_) if is_log => {}
+            Some(line) if line.owners.is_empty() => {
+                let joined = unnamed.entry(line.title).or_default();
+                joined.numbers.extend(line.numbers);
+                joined.has_unknown_owner |= line.has_unknown_owner;
+            }
+            Some(line) => lines.push(line),
+            None => {}
         }
     }
-    let all: Vec<usize> = (0..logs.len()).collect();
     let recency = |log: &Row| (log.stage.log.last().map(|entry| entry.term), log.stage.log.len());
-    let most_up_to_date = all.iter().copied().max_by_key(|&log| recency(&logs[log]));
-    for numbers in unnamed.values() {
-        let owners = if numbers.len() == logs.len() { &all } else { most_up_to_date.as_slice() };
-        assign(&mut indexes, owners, numbers);
+    for mut line in unnamed.into_values() {
+        if line.numbers.len() == 1 && !line.has_unknown_owner {
+            line.owners.extend((0..logs.len()).max_by_key(|&log| recency(&logs[log])));
+        } else {
+            line.owners.extend(0..logs.len());
+        }
+        lines.push(line);
+    }
+    let mut indexes = vec![0; logs.len()];
+    for CommitLine { owners, numbers, .. } in lines {
+        if owners.len() == numbers.len() {
+            for (log, number) in owners.into_iter().zip(numbers) {
+                indexes[log] = indexes[log].max(number);
+            }
+        } else if let Some(&highest) = numbers.iter().max() {
+            for index in &mut indexes {
+                *index = highest.max(*index);
+            }
+        }
     }
     indexes
-}
-
-/// Raises the index of each owner to its number, or to the highest one if there is not one number for each.
-fn assign(indexes: &mut [Index], owners: &[usize], numbers: &[Index]) {
-    let highest = numbers.iter().copied().max().unwrap_or(0);
-    for (nth, &log) in owners.iter().enumerate() {
-        let number = if numbers.len() == owners.len() { numbers[nth] } else { highest };
-        indexes[log] = indexes[log].max(number);
-    }
 }
 
 /// A line such as `commitIndex: 3 2`, `commitIndex: S1=3, S2=2` or `S1.commitIndex = 3`. Its punctuation does not matter.
 #[derive(Default)]
 struct CommitLine {
-    /// The words before the first number, without the names.
+    /// The words before the numbers, without the names.
     title: String,
     /// The logs that it names.
     owners: Vec<usize>,
     numbers: Vec<Index>,
+    /// Whether it has a dash for some log, or a name such as `S3` that no log has.
+    has_unknown_owner: bool,
 }
 
 impl CommitLine {
     fn read(text: &str, names: &[Vec<String>]) -> Option<Self> {
         let words = lowercase_words(text);
-        let mut line = Self::default();
+        let mut line =
+            Self { has_unknown_owner: text.split([' ', '\t', ',']).any(means_empty), ..Self::default() };
         let mut title = Vec::new();
-        let mut rest = &words[..];
+        // A number at the beginning counts the lines.
+        let mut rest = &words[usize::from(is_number(words.first()?))..];
         while let Some(word) = rest.first() {
             let mut length = 1;
             if let Ok(number) = word.parse() {
@@ -232,6 +243,8 @@ impl CommitLine {
             {
                 line.owners.push(log);
                 length = names[log].len();
+            } else if word.is_ascii() && word.ends_with(|c: char| c.is_ascii_digit()) {
+                line.has_unknown_owner = true;
             } else if line.numbers.is_empty() {
                 title.push(word.as_str());
             }
@@ -239,8 +252,8 @@ impl CommitLine {
         }
         line.title = title.join(" ");
         let has_meaning = |meaning| title.iter().any(|word| means(word, meaning));
-        let is_title =
-            names_variable(&line.title) && has_meaning(means_committed) && !has_meaning(means_not_now);
+        let has_variable = names_variable(&line.title) || mentions_variable(&line.title);
+        let is_title = has_variable && has_meaning(means_committed) && !has_meaning(means_not_now);
         if is_title && !text.contains(['?', '？']) { Some(line) } else { None }
     }
 }

@@ -199,11 +199,15 @@ pub(crate) fn means_state(word: &str) -> bool {
 pub(crate) fn names_variable(text: &str) -> bool {
     /// As in `Last committed index`. A longer text is a sentence, such as a question.
     const WORDS_MAX: usize = 3;
-    let is_other = |word: &str| matches!(word, "currentterm" | "votedfor" | "nextindex" | "matchindex");
-    let has_variable = means(text, means_committed)
-        || means(text, is_other)
-        || text.split_whitespace().any(|word| means(word, is_other));
-    has_variable && text.split_whitespace().count() <= WORDS_MAX && !text.contains(['?', '？'])
+    let is_short = text.split_whitespace().count() <= WORDS_MAX;
+    is_short && !text.contains(['?', '？']) && (means(text, means_committed) || mentions_variable(text))
+}
+
+/// Whether the text contains the name that the Raft paper gives to a variable of a node.
+pub(crate) fn mentions_variable(text: &str) -> bool {
+    const NAMES: [&str; 7] =
+        ["commitindex", "leadercommit", "lastapplied", "currentterm", "votedfor", "nextindex", "matchindex"];
+    means(text, |joined| NAMES.iter().any(|name| joined.contains(name)))
 }
 
 pub(crate) fn means_command(word: &str) -> bool {
