@@ -64,7 +64,7 @@ fn a_scenario_can_be_played_and_then_edited_again() {
         let written = text(page)?;
         page.find("#writing")?
             .fill(&written.replace("reveal because", "expect boss leads\nreveal because"))?;
-        wait_for_verdict(page, "Line 14, column 1")?;
+        wait_for_verdict(page, "Line 15, column 1")?;
         page.find("#writing-play")?.click()?;
         page.wait_for_text("The run did not go as the lesson expects")
     });
