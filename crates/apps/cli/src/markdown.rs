@@ -1,6 +1,5 @@
 //! `recraft markdown`: replaces the scenarios in Markdown files with figures.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -26,16 +25,15 @@ pub(crate) struct Options {
     lab: Lab,
 }
 
-/// The pictures of the documents so far, by their files.
-type Drawn = BTreeMap<PathBuf, String>;
+/// The beginning of the comment with which a picture ends. It names the document, because two can share a folder for pictures.
+const OWNER: &str = "<!-- Drawn for ";
 
 pub(crate) fn run(options: &Options) -> Verdict {
-    let mut drawn = Drawn::new();
-    let verdicts = options.files.iter().map(|path| Verdict::of(update(path, options, &mut drawn)));
+    let verdicts = options.files.iter().map(|path| Verdict::of(update(path, options)));
     verdicts.max().unwrap_or(Verdict::Held)
 }
 
-fn update(path: &Path, options: &Options, drawn: &mut Drawn) -> Result<Verdict, String> {
+fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
     let text = fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))?;
     let name = path.file_stem().unwrap_or_default().to_string_lossy().to_lowercase().replace(' ', "-");
     let prefix = format!("{}/", options.pictures.trim_end_matches('/'));
@@ -64,26 +62,27 @@ fn update(path: &Path, options: &Options, drawn: &mut Drawn) -> Result<Verdict, 
         fs::create_dir_all(&folder)
             .map_err(|error| format!("{} cannot be made: {error}", folder.display()))?;
     }
-    // Documents in different folders can share the one for their pictures.
-    let real_folder = fs::canonicalize(&folder).unwrap_or_else(|_| folder.clone());
-    for (name, svg) in &document.pictures {
-        let file = real_folder.join(name);
-        // The user has not chosen this name, so a drawing of theirs or the picture of another document can have it, too.
-        let is_shown = text.contains(&format!("]({})", path_address(&format!("{prefix}{name}"))));
-        let can_replace = |old: &str| old == svg || (is_shown && is_own_picture(old));
-        let is_taken = fs::read(&file).is_ok_and(|old| !can_replace(&String::from_utf8_lossy(&old)));
-        let is_shared = drawn.entry(file).or_insert_with(|| svg.clone()) != svg;
-        if is_taken || is_shared {
-            return Err(format!(
-                "{}: {} is another picture, so it is not replaced. Give the scenario another title, or delete that file if nothing needs it",
-                path.display(),
-                folder.join(name).display()
-            ));
+    let owner = owner_comment(path, &folder);
+    let mut pictures = Vec::new();
+    for (name, svg) in document.pictures {
+        let file = folder.join(&name);
+        if let Ok(old) = fs::read(&file) {
+            let old = String::from_utf8_lossy(&old);
+            let (old_svg, old_owner) = old.split_at(old.rfind(OWNER).unwrap_or(old.len()));
+            if old_svg == svg {
+                continue;
+            }
+            // The user has not chosen this name, so a drawing of theirs or the picture of another document can have it, too.
+            if !is_own_picture(old_svg) || !(old_owner.is_empty() || old_owner.trim_end() == owner) {
+                return Err(format!(
+                    "{}: {} is another picture, so it is not replaced. Give the scenario another title, or delete that file if nothing needs it",
+                    path.display(),
+                    file.display()
+                ));
+            }
         }
+        pictures.push((name, format!("{svg}{owner}\n")));
     }
-    let is_outdated = |file: &Path, content: &str| !fs::read_to_string(file).is_ok_and(|old| old == content);
-    let mut pictures = document.pictures;
-    pictures.retain(|(name, svg)| is_outdated(&folder.join(name), svg));
     let mut changed: Vec<PathBuf> = pictures.iter().map(|(name, _)| folder.join(name)).collect();
     if document.text != text {
         changed.push(path.to_owned());
@@ -105,4 +104,15 @@ fn update(path: &Path, options: &Options, drawn: &mut Drawn) -> Result<Verdict, 
         println!("{}", path.display());
     }
     Ok(Verdict::Held)
+}
+
+/// The comment that names a document in its pictures. The path begins below the folder that contains both, so it is the same in every
+/// copy of a project.
+fn owner_comment(document: &Path, pictures: &Path) -> String {
+    let real = |path: &Path| fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+    let (document, pictures) = (real(document), real(pictures));
+    let below =
+        pictures.ancestors().find_map(|folder| document.strip_prefix(folder).ok()).unwrap_or(&document);
+    // A comment cannot contain two hyphens in a row.
+    format!("{OWNER}{} -->", path_address(&below.to_string_lossy()).replace("--", "%2D%2D"))
 }

@@ -31,6 +31,9 @@ pub struct Block<'a> {
 
 /// The last line of a figure that was made from a comment.
 pub(crate) const END: &str = "<!-- /recraft -->";
+/// The title of the link around its picture.
+pub(crate) const LINK_TITLE: &str = "Open in ReCraft Lab";
+const SVG: &str = ".svg";
 
 impl Block<'_> {
     /// The number of characters before each line of the scenario.
@@ -38,7 +41,7 @@ impl Block<'_> {
         self.margin.chars().count()
     }
 
-    /// Whether its figure has more than a picture with a link, such as a caption that the author has added.
+    /// Whether its figure has more than the lab's picture and link, such as a caption that the author has added.
     pub(crate) fn has_additions(&self) -> bool {
         let lines = self.figure.lines().map(|line| line.trim_start_matches([' ', '\t', '>']));
         let markdown = lines.collect::<Vec<_>>().join("\n").replace(END, "");
@@ -46,11 +49,14 @@ impl Block<'_> {
         let mut pictures = 0;
         while let Some(event) = events.next() {
             match event {
-                Event::Start(Tag::Image { .. }) => {
+                Event::Start(Tag::Image { dest_url, title, .. })
+                    if dest_url.ends_with(SVG) && title.is_empty() =>
+                {
                     pictures += 1;
                     events.find(|event| *event == Event::End(TagEnd::Image));
                 }
-                Event::Start(Tag::Paragraph | Tag::Link { .. }) | Event::End(_) => {}
+                Event::Start(Tag::Link { title, .. }) if &*title == LINK_TITLE => {}
+                Event::Start(Tag::Paragraph) | Event::End(_) => {}
                 _ => return true,
             }
         }

@@ -3,7 +3,7 @@
 
 use recraft_scene::animate::Animation;
 
-use crate::fences::{Block, END};
+use crate::fences::{Block, END, LINK_TITLE};
 use crate::{Passed, Style, animation, moment_at, moment_or_end, path_address, with_figures};
 
 #[derive(Clone, Copy, Debug)]
@@ -77,7 +77,7 @@ impl Document {
         let shown = match settings.lab {
             Some(lab) => {
                 let address = told.link(lab, at)?;
-                format!("[{image}]({address} \"Open in ReCraft Lab\")")
+                format!("[{image}]({address} \"{LINK_TITLE}\")")
             }
             None => image,
         };
@@ -166,6 +166,8 @@ mod tests {
         }
         assert!(document(&made.replace("Lab\")", "Lab\") A caption.")).is_err());
         assert!(document(&made.replace(END, &format!("{END} A caption."))).is_err());
+        assert!(document(&made.replace("readme-a-crash.svg", "mine.png")).is_err());
+        assert!(document(&made.replace(" \"Open in ReCraft Lab\"", "")).is_err(), "another link");
         let with_signs = document(&TEXT.replace("A crash", "A [crash] of *n_1* <&> `x` ![y](z)")).unwrap();
         assert_eq!(document(&with_signs.text).unwrap(), with_signs);
     }

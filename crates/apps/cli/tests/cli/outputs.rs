@@ -174,6 +174,15 @@ fn a_document_replaces_its_own_picture_but_not_a_drawing_or_that_of_another_docu
     folder.succeed("markdown a/index.md --pictures ../img");
     assert!(folder.read(picture) != before, "its own picture is drawn again");
 
+    folder.write("a/index.md", "```recraft\nrecraft scenario 1\nnodes 7\n```\n");
+    folder.succeed("markdown ./a/index.md --pictures ./../img");
+    let drawn = folder.text(picture);
+    assert!(drawn.contains(">n7<"), "also if the document has been generated again");
+
+    let without_owner = drawn.strip_suffix("<!-- Drawn for a/index.md -->\n").unwrap();
+    folder.write(picture, without_owner);
+    folder.succeed("markdown a/index.md --pictures ./../img --check");
+
     folder.write(picture, "<svg>My drawing</svg>");
     folder.assert_keeps("markdown a/index.md --pictures ../img", picture, "is not replaced");
 }
