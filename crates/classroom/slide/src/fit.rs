@@ -9,7 +9,7 @@ use recraft_sim::stage::StagedEntry;
 use super::name::Shape;
 use super::reading::{Place, Reading};
 use super::row::{Part, Row};
-use super::words::{means, means_names, means_state, mentions_variable};
+use super::words::{means, means_names, means_state, mentions_variable, names_variable};
 use super::{NODES_MAX, Unreadable, shortened};
 
 /// Without any names, a first row that counts from 1 has the indexes if it has at least so many numbers.
@@ -18,11 +18,17 @@ const LEAST_INDEXES: usize = 4;
 pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable> {
     let with_logs: Vec<String> =
         rows.iter().filter(|row| row.has_log()).map(|row| row.name.clone()).collect();
+    let has_variable = |row: &Row| names_variable(&row.name) || mentions_variable(&row.name);
+    let longer = rows.iter().filter(|row| has_variable(row) && row.stage.log.len() > 1);
+    let shapes_of_longer: Vec<Shape> = longer.map(Row::shape).take(NODES_MAX).collect();
     for row in rows.iter_mut() {
+        // `commitIndex[S1] = 3` is no log. But `S3 committed: 1` is one if longer logs are written like that.
+        let can_be_log = row.says_log || row.stage.log.len() != 1 || shapes_of_longer.contains(&row.shape());
+        let is_variable = !can_be_log && has_variable(row);
         // `Leader: S1` is only about a node whose log is in another row.
         let is_remark =
             !row.has_log() && !row.name.is_empty() && row.flaw.is_none() && with_logs.contains(&row.name);
-        row.part = if is_remark { Part::Text } else { part_by_itself(row) };
+        row.part = if is_remark || is_variable { Part::Text } else { part_by_itself(row) };
     }
     check_indexes(rows)?;
     let family = family(rows);
@@ -56,13 +62,11 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
 /// A row that has no entries is still meant as a log if it has a name such as `S3`. It gets an error.
 fn part_by_itself(row: &Row) -> Part {
     let has_wrong_entries = row.is_bare() && row.flaw.is_some();
-    // As in `commitIndex[S1] = 3`.
-    let is_variable = row.stage.log.len() == 1 && !row.says_log && mentions_variable(&row.name);
     if row.says_index {
         // `index 3, term 2` is about one entry.
         let mentions_entry = row.stage.log.len() == 1 && row.stage.term > 0;
         if row.stage.log.is_empty() || mentions_entry { Part::Text } else { Part::Indexes }
-    } else if !row.commands.is_empty() || is_variable {
+    } else if !row.commands.is_empty() {
         Part::Text
     } else if row.has_log() || row.shape().is_counted() || has_wrong_entries || is_misspelled_empty(row) {
         Part::Log
