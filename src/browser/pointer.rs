@@ -44,8 +44,8 @@ pub fn wheel(event: &WheelEvent) -> (f64, f64, f64) {
 }
 
 /// Places an element near a point of the stage: above it, or below it if there is no room. The element stays
-/// within the stage. Without a point, it is hidden.
-pub fn pin(element: &NodeRef, at: Option<(f64, f64)>, (width, height): (f64, f64)) {
+/// within the stage, and keeps a further `margin` from the point. Without a point, it is hidden.
+pub fn pin(element: &NodeRef, at: Option<(f64, f64)>, margin: f64, (width, height): (f64, f64)) {
     let Some(element) = element.cast::<HtmlElement>() else { return };
     let style = element.style();
     // Cannot fail, because these properties and values are valid.
@@ -55,13 +55,29 @@ pub fn pin(element: &NodeRef, at: Option<(f64, f64)>, (width, height): (f64, f64
     };
     let (own_width, own_height) = (f64::from(element.offset_width()), f64::from(element.offset_height()));
     let left = (x - own_width / 2.0).clamp(4.0, (width - own_width - 4.0).max(4.0));
-    let above = y - own_height - GAP;
-    let top = if above > 4.0 { above } else { (y + GAP).min(height - own_height - 4.0) };
+    let top = top_beside(y, GAP + margin, own_height, height);
     let _ = style.set_property("translate", &format!("{left:.0}px {top:.0}px"));
     let _ = style.set_property("visibility", "visible");
+}
+
+fn top_beside(y: f64, gap: f64, own_height: f64, stage_height: f64) -> f64 {
+    let above = y - own_height - gap;
+    let top = if above > 4.0 { above } else { y + gap };
+    top.min(stage_height - own_height - 4.0).max(4.0)
 }
 
 /// 1 for a single click, 2 for the second click of a double click, and 0 if a key has pressed the button.
 pub fn click_count(event: &web_sys::MouseEvent) -> i32 {
     event.detail()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pinned_element_stays_on_the_stage_even_if_its_point_does_not() {
+        let tops = [200.0, 50.0, -80.0, 900.0].map(|y| top_beside(y, 45.0, 30.0, 300.0).to_string());
+        assert_eq!(tops, ["125", "95", "4", "266"]);
+    }
 }

@@ -4,7 +4,7 @@ use recraft_i18n::t;
 use recraft_lesson::{Cue, Layout, Spot, SymbolKind};
 use recraft_scene::compose::{frame, frame_with};
 use recraft_scene::first_screen;
-use recraft_scene::geometry::{Point, pt};
+use recraft_scene::geometry::Point;
 use recraft_scene::magnification::magnification;
 use recraft_scene::motion::Motion;
 use recraft_scene::scene::Scene;
@@ -258,17 +258,18 @@ impl Stage {
         }
         let size = self.size();
         if let Some(id) = node_with_tools(page) {
-            // The buttons keep a distance from their point, so this is inside the node.
-            let at = self.scene.node(id).map(|node| on_canvas(pt(node.at.x, node.at.y - node.radius / 2.0)));
+            let node = self.scene.node(id);
+            let margin = node.map_or(0.0, |node| f64::from(node.radius * magnification) / 2.0);
+            let at = node.map(|node| on_canvas(node.at));
             // On the board, they would cover the nodes above, so they move to the right of the names.
             let at =
                 at.map(|(x, y)| if page.layout() == Layout::Ring { (x, y) } else { (x + TOOLS_SHIFT, y) });
-            return browser::pin(&self.tools, at, size);
+            return browser::pin(&self.tools, at, margin, size);
         }
         let Some(Target::Flight(id)) = page.session.selected_on_stage() else { return };
         let mark = self.scene.flights().find(|flight| flight.id == id);
         let at = mark.map(|mark| on_canvas(mark.at));
-        browser::pin(&self.tools, at, size);
+        browser::pin(&self.tools, at, 0.0, size);
     }
 }
 
