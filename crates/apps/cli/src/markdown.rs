@@ -69,16 +69,22 @@ fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
         if let Ok(old) = fs::read(&file) {
             let old = String::from_utf8_lossy(&old);
             let (old_svg, old_owner) = old.split_at(old.rfind(OWNER).unwrap_or(old.len()));
-            if old_svg == svg {
-                continue;
-            }
             // The user has not chosen this name, so a drawing of theirs or the picture of another document can have it, too.
-            if !is_own_picture(old_svg) || !(old_owner.is_empty() || old_owner.trim_end() == owner) {
+            let is_own = if old_owner.is_empty() {
+                let is_shown = text.contains(&format!("]({})", path_address(&format!("{prefix}{name}"))));
+                old_svg == svg || (is_shown && is_own_picture(old_svg))
+            } else {
+                old_owner.trim_end() == owner
+            };
+            if !is_own {
                 return Err(format!(
                     "{}: {} is another picture, so it is not replaced. Give the scenario another title, or delete that file if nothing needs it",
                     path.display(),
                     file.display()
                 ));
+            }
+            if old_svg == svg {
+                continue;
             }
         }
         pictures.push((name, format!("{svg}{owner}\n")));

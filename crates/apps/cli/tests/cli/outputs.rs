@@ -182,6 +182,11 @@ fn a_document_replaces_its_own_picture_but_not_a_drawing_or_that_of_another_docu
     let without_owner = drawn.strip_suffix("<!-- Drawn for a/index.md -->\n").unwrap();
     folder.write(picture, without_owner);
     folder.succeed("markdown a/index.md --pictures ./../img --check");
+    folder.assert_keeps("markdown b/index.md --pictures ../img", picture, "is not replaced");
+
+    folder.write(picture, &drawn);
+    folder.write("b/index.md", &folder.text("a/index.md"));
+    folder.assert_keeps("markdown b/index.md --pictures ../img", picture, "is not replaced");
 
     folder.write(picture, "<svg>My drawing</svg>");
     folder.assert_keeps("markdown a/index.md --pictures ../img", picture, "is not replaced");
