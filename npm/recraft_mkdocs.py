@@ -46,7 +46,8 @@ FOR_PICTURES = ["animate", "from", "to"]
 CONTROLS = ["title", "caption", "play", "step", "timeline", "speed", "clock", "tools", "none"]
 NAMES = [*ATTRIBUTES, *FOR_PICTURES, "text"]
 OPTION = re.compile(r"""([^\s,][^\s,=]*)(?:=(?:"([^"]*)"|'([^']*)'|([^\s,]*)))?""")
-# A challenge, or else the line `solution` with the rest of the text, which must not be published. fence.js has the same pattern.
+# A challenge, or else the line `solution` with the comments above it and the rest of the text, which must not be published.
+# fence.js has the same pattern.
 SOLUTION = re.compile(r"""(?ims)(^[^\n#"“„«「]*your\s+move[^\n]*\n(?:[^\w#]|#[^\n]*\n)*allow\b.*?^[^\w\n#]*end\b)|^(?:[^\w\n#]*#[^\n]*\n(?:[^\w\n#]*\n)*)*[^\w\n#]*solution\b.*""")
 
 log = logging.getLogger("mkdocs.plugins.recraft")

@@ -60,6 +60,7 @@ pub fn pin(element: &NodeRef, at: Option<(f64, f64)>, margin: f64, (width, heigh
     let _ = style.set_property("visibility", "visible");
 }
 
+/// The top edge for [`pin`]. After a zoom, the point itself can lie outside the stage.
 fn top_beside(y: f64, gap: f64, own_height: f64, stage_height: f64) -> f64 {
     let above = y - own_height - gap;
     let top = if above > 4.0 { above } else { y + gap };

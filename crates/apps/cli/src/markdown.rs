@@ -58,6 +58,7 @@ fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
         );
     }
     let folder = path.parent().unwrap_or(Path::new("")).join(&options.pictures);
+    // `owner_comment` can resolve the folder's path only if it exists.
     if !options.check && !document.pictures.is_empty() {
         fs::create_dir_all(&folder)
             .map_err(|error| format!("{} cannot be made: {error}", folder.display()))?;
@@ -112,8 +113,8 @@ fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
     Ok(Verdict::Held)
 }
 
-/// The comment that names a document in its pictures. The path begins below the folder that contains both, so it is the same in every
-/// copy of a project.
+/// The comment that names a document in its pictures.
+/// The path begins below the folder that contains both, so it is the same in every copy of a project.
 fn owner_comment(document: &Path, pictures: &Path) -> String {
     let real = |path: &Path| fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
     let (document, pictures) = (real(document), real(pictures));
