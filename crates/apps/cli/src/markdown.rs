@@ -69,22 +69,16 @@ fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
         let file = folder.join(&name);
         if let Ok(old) = fs::read(&file) {
             let old = String::from_utf8_lossy(&old);
-            let (old_svg, old_owner) = old.split_at(old.rfind(OWNER).unwrap_or(old.len()));
-            // The user has not chosen this name, so a drawing of theirs or the picture of another document can have it, too.
-            let is_own = if old_owner.is_empty() {
-                let is_shown = text.contains(&format!("]({})", path_address(&format!("{prefix}{name}"))));
-                old_svg == svg || (is_shown && is_own_picture(old_svg))
-            } else {
-                old_owner.trim_end() == owner
-            };
-            if !is_own {
+            let old = OldPicture::read(&old);
+            let is_shown = text.contains(&format!("]({})", path_address(&format!("{prefix}{name}"))));
+            if !old.can_be_replaced(&svg, &owner, is_shown) {
                 return Err(format!(
                     "{}: {} is another picture, so it is not replaced. Give the scenario another title, or delete that file if nothing needs it",
                     path.display(),
                     file.display()
                 ));
             }
-            if old_svg == svg {
+            if old.svg == svg {
                 continue;
             }
         }
@@ -111,6 +105,30 @@ fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
         println!("{}", path.display());
     }
     Ok(Verdict::Held)
+}
+
+/// The file that already has the name of a picture.
+struct OldPicture<'a> {
+    svg: &'a str,
+    /// The comment that names its document. Empty if it has none.
+    owner: &'a str,
+}
+
+impl<'a> OldPicture<'a> {
+    fn read(file: &'a str) -> Self {
+        let (svg, owner) = file.split_at(file.rfind(OWNER).unwrap_or(file.len()));
+        Self { svg, owner: owner.trim_end() }
+    }
+
+    /// Whether the document `owner` may replace this file with `svg`. `is_shown` says whether that document already shows the file.
+    /// The user has not chosen its name, so a drawing of theirs or the picture of another document can have it, too.
+    fn can_be_replaced(&self, svg: &str, owner: &str, is_shown: bool) -> bool {
+        if self.owner.is_empty() {
+            self.svg == svg || (is_shown && is_own_picture(self.svg))
+        } else {
+            self.owner == owner
+        }
+    }
 }
 
 /// The comment that names a document in its pictures.
