@@ -20,6 +20,7 @@ mod chooser;
 mod comments;
 mod editing;
 mod formatting;
+mod front_matter;
 mod line;
 pub mod list;
 pub mod origin;

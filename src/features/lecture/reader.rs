@@ -3,6 +3,7 @@
 use crate::page::browser_tab::options;
 
 use super::comments::{CommentState, Parts};
+use super::front_matter;
 use super::line::{Linked, bullet_of, defined_target, heading_of, is_comment, links_in, resembles_comment};
 use super::list::{Content, Flaw, FlawKind, Lecture, LectureItem};
 use super::target::names_something;
@@ -22,7 +23,7 @@ pub enum Hidden {
 pub fn read(text: &str, hidden: Hidden) -> Lecture {
     let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
     let lines: Vec<&str> = text.split(['\n', '\r']).collect();
-    let (settings, later) = lines.split_at(front_matter(&lines));
+    let (settings, later) = lines.split_at(front_matter::line_count(&lines));
     let mut reader = Reader { later, hidden, ..Reader::default() };
     for line in settings {
         reader.keep_hidden(line);
@@ -31,15 +32,6 @@ pub fn read(text: &str, hidden: Hidden) -> Lecture {
         reader.read_line(line);
     }
     reader.finish()
-}
-
-/// How many lines at the beginning are the settings of a site generator, between two lines of dashes.
-fn front_matter(lines: &[&str]) -> usize {
-    let [first, second, later @ ..] = lines else { return 0 };
-    if first.trim() != "---" || !second.contains(':') || second.starts_with('#') {
-        return 0;
-    }
-    later.iter().position(|line| line.trim() == "---").map_or(0, |end| end + 3)
 }
 
 /// Whether the line begins or ends a block of code. Code within one line has its end in the same line.

@@ -1,0 +1,76 @@
+//! Finds the front matter of a lecture: the settings for a site generator or a slide program at the top of its text.
+
+/// Keys that such programs use, and that hardly begin a line of a slide.
+const USUAL_KEYS: [&str; 8] = ["title", "author", "date", "marp", "theme", "layout", "format", "draft"];
+
+/// How many lines at the beginning are front matter, with the two lines that enclose it.
+pub fn line_count(lines: &[&str]) -> usize {
+    let Some(start) = lines.iter().position(|line| !line.trim().is_empty()) else { return 0 };
+    let delimiter = lines[start].trim();
+    let later = &lines[start + 1..];
+    let Some(length) = later.iter().position(|line| line.trim() == delimiter) else { return 0 };
+    let settings = &later[..length];
+    let is_front_matter = match delimiter {
+        "+++" => true,
+        "---" => (start == 0 && begins_with_setting(settings)) || is_usual_yaml(settings),
+        _ => false,
+    };
+    if is_front_matter { start + length + 2 } else { 0 }
+}
+
+fn begins_with_setting(lines: &[&str]) -> bool {
+    lines.first().is_some_and(|line| line.contains(':') && !line.starts_with('#'))
+}
+
+/// Whether all lines can be YAML, and one has a usual key.
+/// Dashes also separate slides, and a YAML comment looks like a heading, so a slide such as `# State`, `term: 3` is YAML, too.
+fn is_usual_yaml(lines: &[&str]) -> bool {
+    let mut has_usual_key = false;
+    let mut can_have_list = false;
+    for line in lines {
+        if line.is_empty() || line.starts_with(['#', ' ', '\t']) || (can_have_list && line.starts_with('-')) {
+            continue;
+        }
+        let first_word = line.split_whitespace().next().unwrap_or_default();
+        let Some(key) = first_word.strip_suffix(':') else { return false };
+        has_usual_key |= USUAL_KEYS.contains(&key);
+        can_have_list = line.trim_end() == first_word;
+    }
+    has_usual_key
+}
+
+#[cfg(test)]
+mod tests {
+    use super::line_count;
+
+    fn count(text: &str) -> usize {
+        line_count(&text.lines().collect::<Vec<_>>())
+    }
+
+    #[test]
+    fn front_matter_can_begin_with_comments_and_empty_lines() {
+        for front_matter in [
+            "---\nnotes: n3 wins\n---",
+            "---\n# Answer: n3\ntitle: Votes\nnotes: |\n  n3 wins\ntags:\n- raft\n---",
+            "---\n\nmarp: true\n---",
+            "\n\n---\ntheme: gaia\n---",
+            "+++\nnotes = \"n3 wins\"\n+++",
+        ] {
+            assert_eq!(count(&format!("{front_matter}\n# One\n---\n")), front_matter.lines().count());
+        }
+    }
+
+    #[test]
+    fn a_slide_between_two_separators_is_not_front_matter() {
+        for slide in [
+            "# State\nterm: 3",
+            "# Week 3\ndate: Monday\n- ?lesson=a",
+            "\n# Books\ntitle: Raft\nRead it by Monday.",
+            "\n- a\n- b",
+            "",
+        ] {
+            assert_eq!(count(&format!("---\n{slide}\n---\n# Two")), 0, "{slide}");
+        }
+        assert_eq!(count("---\ntitle: It never ends\n# One"), 0);
+    }
+}
