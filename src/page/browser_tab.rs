@@ -26,6 +26,8 @@ pub struct BrowserTab {
     title: String,
     has_warned_of_storage: bool,
     slide: Option<SlideEntry>,
+    /// The URL from `#` on, as the page has last read or written it. The browser reports a new one only a moment later.
+    known_fragment: String,
     _back: Option<Listener>,
 }
 
@@ -70,6 +72,7 @@ impl Page {
             title: browser::title(),
             has_warned_of_storage: false,
             slide: None,
+            known_fragment: fragment(&browser::place()).into(),
             _back: browser::on_entry(move |entry| on.emit(Msg::Entry(entry))),
         };
         let visit = tab.visit_of(&entry).filter(|&number| self.activities.kept(number).is_some());
@@ -104,8 +107,8 @@ impl Page {
     /// The same after the user has done something. If the address could not be opened, a reload tries it again, until the user
     /// has worked on the run that the page shows instead.
     pub fn store_work(&mut self) {
-        if browser::entry().is_none() && !self.awaits_run && self.activities.has_work(&self.session) {
-            self.enter_address(true);
+        if self.activities.has_work(&self.session) {
+            self.name_entry();
         }
         if !self.store() && self.activities.has_work(&self.session) {
             keep::note_unstored_work();
@@ -132,11 +135,24 @@ impl Page {
 
     /// The same, to change the thing.
     pub fn beside_visits_mut(&mut self, thing: BesideVisits) -> Option<OfTab> {
-        // Without an entry, a reload would open the link in the address again.
-        if browser::entry().is_none() && !self.awaits_run {
+        self.name_entry();
+        self.beside_visits(thing)
+    }
+
+    /// Gives an entry without a name to the visit on the stage. Otherwise a reload would open the link in its URL again.
+    /// A link that the page has not read yet stays in the URL, or it would never open.
+    fn name_entry(&mut self) {
+        let is_read = self.tab.as_ref().is_some_and(|tab| tab.known_fragment == fragment(&browser::place()));
+        if browser::entry().is_none() && is_read && !self.awaits_run {
             self.enter_address(true);
         }
-        self.beside_visits(thing)
+    }
+
+    /// Notes that the page has read or written the present URL.
+    pub fn note_url(&mut self) {
+        if let Some(tab) = &mut self.tab {
+            tab.known_fragment = fragment(&browser::place()).into();
+        }
     }
 
     /// From now on, the page stores no visits.
@@ -281,6 +297,7 @@ impl Page {
         };
         browser::set_title(&title);
         self.activities.set_address(address);
+        self.note_url();
     }
 }
 

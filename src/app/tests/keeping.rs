@@ -7,7 +7,7 @@ use recraft_protocol::types::NodeId;
 
 use crate::browser::simulated::{self, entry, place};
 use crate::keep;
-use crate::msg::{Dialog, Msg};
+use crate::msg::{Dialog, Msg, SharingMsg};
 
 use super::lab::Lab;
 
@@ -87,6 +87,20 @@ fn expect_value(lab: &Lab, field: &str, text: &str) {
 #[test]
 fn a_free_run() {
     try_to_lose(SANDBOX, crash, expect_crash);
+}
+
+#[test]
+fn storing_work_replaces_a_new_link_only_after_the_page_has_read_it() {
+    let mut lab = Lab::open(SANDBOX);
+    simulated::navigate("#no-run");
+    crash(&mut lab, FIRST_TAB);
+    assert_eq!((entry(), place()), (None, "#no-run".into()));
+
+    lab.send(Msg::Sharing(SharingMsg::Address));
+    crash(&mut lab, SECOND_TAB);
+    lab.run("reload");
+    expect_crash(&mut lab, FIRST_TAB);
+    expect_crash(&mut lab, SECOND_TAB);
 }
 
 #[test]

@@ -183,24 +183,7 @@ impl Sharing {
                 }
             }
             SharingMsg::Slow => self.say_slow(page),
-            // The browser's Back button has changed the address, and the page brings its run back.
-            SharingMsg::Address if page.knows_address() => {}
-            SharingMsg::Address if browser::fragment().starts_with(WORK_LINK) => {
-                page.on.emit(Msg::Lessons(LessonsMsg::ShowWork(browser::fragment())));
-            }
-            SharingMsg::Address if browser::fragment().starts_with(LOG_INSIDE) => {
-                let on = page.on.clone();
-                browser::fetch(FILE_INSIDE, move |file| {
-                    let file = file.unwrap_or_default();
-                    let (name, text) = file.split_once('\n').unwrap_or((t!("The log"), ""));
-                    on.emit(Msg::Log(LogMsg::Open(vec![(name.into(), Some(text.into()))])));
-                });
-            }
-            SharingMsg::Address if let Some(logs) = browser::fragment().strip_prefix(TYPED_LOGS_LINK) => {
-                page.on.emit(Msg::StartLogs(StartLogsMsg::OpenLink(logs.into())));
-            }
-            SharingMsg::Address if is_expected() => self.open_link(page, &browser::fragment()),
-            SharingMsg::Address => {}
+            SharingMsg::Address => self.open_url(page),
             SharingMsg::Unpacked(number, ..) | SharingMsg::LibraryRuns(number, ..)
                 if number != self.links => {}
             SharingMsg::LibraryRuns(_, content, file) => {
@@ -216,6 +199,30 @@ impl Sharing {
                 let opened = content.and_then(|content| self.open_content(page, linked, content));
                 opened.unwrap_or_else(|bad| self.refuse(&bad));
             }
+        }
+    }
+
+    /// Opens what the URL has after its `#`.
+    fn open_url(&mut self, page: &mut Page) {
+        page.note_url();
+        // The browser's Back button has changed the address, and the page brings its run back.
+        if page.knows_address() {
+            return;
+        }
+        let fragment = browser::fragment();
+        if fragment.starts_with(WORK_LINK) {
+            page.on.emit(Msg::Lessons(LessonsMsg::ShowWork(fragment)));
+        } else if fragment.starts_with(LOG_INSIDE) {
+            let on = page.on.clone();
+            browser::fetch(FILE_INSIDE, move |file| {
+                let file = file.unwrap_or_default();
+                let (name, text) = file.split_once('\n').unwrap_or((t!("The log"), ""));
+                on.emit(Msg::Log(LogMsg::Open(vec![(name.into(), Some(text.into()))])));
+            });
+        } else if let Some(logs) = fragment.strip_prefix(TYPED_LOGS_LINK) {
+            page.on.emit(Msg::StartLogs(StartLogsMsg::OpenLink(logs.into())));
+        } else if is_expected() {
+            self.open_link(page, &fragment);
         }
     }
 

@@ -2,6 +2,7 @@
 
 use recraft_e2e::{Outcome, Page, in_each_browser, key};
 use recraft_share::hand_in::read;
+use recraft_share::{Packing, text};
 
 use crate::lessons::choose;
 use crate::practice::answer;
@@ -113,6 +114,21 @@ fn back_leaves_a_lesson_and_forward_returns_to_it() {
             page.find("#outline-n5[data-role=down]")?;
         }
         Ok(())
+    });
+}
+
+#[test]
+fn a_link_opens_if_a_dialog_closes_at_the_same_moment() {
+    in_each_browser(|page| {
+        page.open("preset=three")?;
+        page.open_tool("What if?")?;
+        page.find("[data-complete=true]")?;
+        let code = text::write(Packing::Plain, b"recraft scenario 1\nnodes 3\nsay \"The link is open.\"");
+        // The page handles the click before the browser reports the new URL.
+        page.script::<()>(&format!(
+            "document.querySelector('#sheet-close').click(); location.hash = 'scenario={code}';"
+        ))?;
+        page.wait_for_text("The link is open.")
     });
 }
 
