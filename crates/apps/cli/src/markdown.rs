@@ -68,12 +68,13 @@ fn update(path: &Path, options: &Options) -> Result<Verdict, String> {
     for (name, svg) in document.pictures {
         let file = folder.join(&name);
         if let Ok(old) = fs::read(&file) {
-            let old = String::from_utf8_lossy(&old);
+            // Git can change the line ends when it checks a picture out.
+            let old = String::from_utf8_lossy(&old).replace("\r\n", "\n");
             let old = OldPicture::read(&old);
             let is_shown = text.contains(&format!("]({})", path_address(&format!("{prefix}{name}"))));
             if !old.can_be_replaced(&svg, &owner, is_shown) {
                 return Err(format!(
-                    "{}: {} is another picture, so it is not replaced. Give the scenario another title, or delete that file if nothing needs it",
+                    "{}: {} is another picture, so it is not replaced. Give the scenario another title. If you have renamed or moved this document, or nothing needs that file, delete the file",
                     path.display(),
                     file.display()
                 ));

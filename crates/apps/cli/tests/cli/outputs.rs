@@ -179,6 +179,9 @@ fn a_document_replaces_its_own_picture_but_not_a_drawing_or_that_of_another_docu
     let drawn = folder.text(picture);
     assert!(drawn.contains(">n7<"), "also if the document has been generated again");
 
+    folder.write(picture, &drawn.replace('\n', "\r\n"));
+    folder.succeed("markdown a/index.md --pictures ./../img --check");
+
     let without_owner = drawn.strip_suffix("<!-- Drawn for a/index.md -->\n").unwrap();
     folder.write(picture, without_owner);
     folder.succeed("markdown a/index.md --pictures ./../img --check");
