@@ -19,23 +19,32 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
     let with_logs: Vec<String> =
         rows.iter().filter(|row| row.has_log()).map(|row| row.name.clone()).collect();
     let has_variable = |row: &Row| names_variable(&row.name) || mentions_variable(&row.name);
+    // `commitIndex = 3` is no log. But `S3 committed: 1` is one if longer logs have such names.
     let longer = rows.iter().filter(|row| has_variable(row) && row.stage.log.len() > 1);
-    let shapes_of_longer: Vec<Shape> = longer.map(Row::shape).take(NODES_MAX).collect();
-    for row in rows.iter_mut() {
-        // `commitIndex[S1] = 3` is no log. But `S3 committed: 1` is one if longer logs are written like that.
-        let can_be_log = row.says_log || row.stage.log.len() != 1 || shapes_of_longer.contains(&row.shape());
-        let is_variable = !can_be_log && has_variable(row);
+    let shapes_with_variables: Vec<Shape> = longer.map(Row::shape).take(NODES_MAX).collect();
+    let describes_other: Vec<bool> =
+        rows.iter().map(|row| rows.iter().any(|log| gives_value_of(row, log))).collect();
+    for (row, describes_other) in rows.iter_mut().zip(describes_other) {
+        let is_one_value = row.stage.log.len() == 1 && !row.says_log;
+        let is_variable = is_one_value && has_variable(row) && !shapes_with_variables.contains(&row.shape());
         // `Leader: S1` is only about a node whose log is in another row.
         let is_remark =
             !row.has_log() && !row.name.is_empty() && row.flaw.is_none() && with_logs.contains(&row.name);
-        row.part = if is_remark || is_variable { Part::Text } else { part_by_itself(row) };
+        row.part = if is_remark || is_variable {
+            Part::Text
+        } else if describes_other {
+            Part::LeftOut
+        } else {
+            part_by_itself(row)
+        };
     }
     check_indexes(rows)?;
     let family = family(rows);
     let has_plain_log =
         rows.iter().any(|row| row.part == Part::Log && !row.shape().is_words() && !only_has_role(row));
-    let has_words_with_colons =
-        rows.iter().filter(|row| row.shape() == Shape::Word && row.has_colon).count() > 1;
+    let is_word_with_colon =
+        |row: &&Row| row.part != Part::LeftOut && row.shape() == Shape::Word && row.has_colon;
+    let has_words_with_colons = rows.iter().filter(is_word_with_colon).count() > 1;
     for row in rows.iter_mut().filter(|row| row.part == Part::Log && !row.says_log) {
         let is_stranger = match &family {
             _ if is_meant_as_log(row, family.as_ref()) => false,
@@ -57,6 +66,21 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
         first.check()?;
     }
     Ok(readings(rows, family.as_ref(), is_guess))
+}
+
+/// Whether the row gives a value of the node whose log is another row, as in `term[S1] = 2` and `timeout S1: 150`.
+fn gives_value_of(row: &Row, log: &Row) -> bool {
+    if row.says_log || row.says_follower || log.name.is_empty() || !log.has_log() {
+        return false;
+    }
+    let has_title = match row.name.strip_suffix(&log.name) {
+        // The word “term” does not become a part of the name.
+        Some("") => row.says_terms && !log.says_terms,
+        // `backup db` can be another node than `db`.
+        Some(title) => title.ends_with(' ') && log.shape().is_counted(),
+        None => false,
+    };
+    has_title && (row.stage.log.len() == 1 || row.written.contains(&format!("[{}]", log.name)))
 }
 
 /// A row that has no entries is still meant as a log if it has a name such as `S3`. It gets an error.
