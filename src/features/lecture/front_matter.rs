@@ -3,19 +3,28 @@
 /// Keys that such programs use, and that hardly begin a line of a slide.
 const USUAL_KEYS: [&str; 8] = ["title", "author", "date", "marp", "theme", "layout", "format", "draft"];
 
-/// How many lines at the beginning are front matter, with the two lines that enclose it.
+/// How many lines at the beginning are front matter, with the two lines that enclose it and any comments above it.
 pub fn line_count(lines: &[&str]) -> usize {
-    let Some(start) = lines.iter().position(|line| !line.trim().is_empty()) else { return 0 };
-    let delimiter = lines[start].trim();
+    let Some(start) = lines.iter().position(|line| !is_invisible(line)) else { return 0 };
+    let opening = lines[start].trim();
     let later = &lines[start + 1..];
-    let Some(length) = later.iter().position(|line| line.trim() == delimiter) else { return 0 };
+    // YAML can also end with dots.
+    let closes = |line: &&str| line.trim() == opening || line.trim_end() == "...";
+    let Some(length) = later.iter().position(closes) else { return 0 };
     let settings = &later[..length];
-    let is_front_matter = match delimiter {
+    let is_front_matter = match opening {
         "+++" => true,
         "---" => (start == 0 && begins_with_setting(settings)) || is_usual_yaml(settings),
         _ => false,
     };
     if is_front_matter { start + length + 2 } else { 0 }
+}
+
+/// Whether the line is empty, or only a comment.
+fn is_invisible(line: &str) -> bool {
+    let line = line.trim();
+    line.is_empty()
+        || (line.starts_with("<!--") && line.split_once("-->").is_some_and(|(_, rest)| rest.is_empty()))
 }
 
 fn begins_with_setting(lines: &[&str]) -> bool {
@@ -28,13 +37,17 @@ fn is_usual_yaml(lines: &[&str]) -> bool {
     let mut has_usual_key = false;
     let mut can_have_list = false;
     for line in lines {
-        if line.is_empty() || line.starts_with(['#', ' ', '\t']) || (can_have_list && line.starts_with('-')) {
+        let is_list_item = can_have_list && line.starts_with('-');
+        if line.is_empty() || line.starts_with(['#', ' ', '\t', ']', '}']) || is_list_item {
             continue;
         }
-        let first_word = line.split_whitespace().next().unwrap_or_default();
-        let Some(key) = first_word.strip_suffix(':') else { return false };
+        let Some((key, value)) = line.split_once(':') else { return false };
+        // A bullet can contain a colon, and so does a URL.
+        if line.starts_with(['-', '*']) || value.starts_with('/') {
+            return false;
+        }
         has_usual_key |= USUAL_KEYS.contains(&key);
-        can_have_list = line.trim_end() == first_word;
+        can_have_list = value.trim().is_empty();
     }
     has_usual_key
 }
@@ -48,11 +61,14 @@ mod tests {
     }
 
     #[test]
-    fn front_matter_can_begin_with_comments_and_empty_lines() {
+    fn front_matter_is_found_as_each_program_writes_it() {
         for front_matter in [
             "---\nnotes: n3 wins\n---",
             "---\n# Answer: n3\ntitle: Votes\nnotes: |\n  n3 wins\ntags:\n- raft\n---",
             "---\n\nmarp: true\n---",
+            "---\ntitle: Raft\nnotes: |\n  n3 wins\n  ...\n...",
+            "<!-- markdownlint-disable -->\n---\ntitle: Raft\n---",
+            "---\n# Week 3\ntitle: Raft\nexam answer: n3\ntags: [\n  raft,\n]\n---",
             "\n\n---\ntheme: gaia\n---",
             "+++\nnotes = \"n3 wins\"\n+++",
         ] {
@@ -67,6 +83,8 @@ mod tests {
             "# Week 3\ndate: Monday\n- ?lesson=a",
             "\n# Books\ntitle: Raft\nRead it by Monday.",
             "\n- a\n- b",
+            "# Links\ndate: Monday\nhttps://lab.example/?lesson=a",
+            "# Plan\ndate: Monday\n- Votes: 5 min",
             "",
         ] {
             assert_eq!(count(&format!("---\n{slide}\n---\n# Two")), 0, "{slide}");

@@ -27,6 +27,9 @@ pub fn read(text: &str, hidden: Hidden) -> Lecture {
     let mut reader = Reader { later, hidden, ..Reader::default() };
     for line in settings {
         reader.keep_hidden(line);
+        if heading_of(line).is_some() || !links_in(line).is_empty() {
+            reader.report(FlawKind::SlideInFrontMatter);
+        }
     }
     while let Some(line) = reader.later.split_off_first() {
         reader.read_line(line);
