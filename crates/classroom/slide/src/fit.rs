@@ -9,27 +9,31 @@ use recraft_sim::stage::StagedEntry;
 use super::name::Shape;
 use super::reading::{Place, Reading};
 use super::row::{Part, Row};
-use super::words::{means, means_names, means_state, mentions_variable, names_variable};
+use super::words::{
+    means, means_log, means_names, means_node, means_state, mentions_variable, names_variable,
+};
 use super::{NODES_MAX, Unreadable, shortened};
 
 /// Without any names, a first row that counts from 1 has the indexes if it has at least so many numbers.
 const LEAST_INDEXES: usize = 4;
 
 pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable> {
-    let with_logs: Vec<String> =
-        rows.iter().filter(|row| row.has_log()).map(|row| row.name.clone()).collect();
+    let named_logs: Vec<&Row> = rows.iter().filter(|row| row.has_log() && !row.name.is_empty()).collect();
+    let with_logs: Vec<String> = named_logs.iter().map(|row| row.name.clone()).collect();
     let has_variable = |row: &Row| names_variable(&row.name) || mentions_variable(&row.name);
     // `commitIndex = 3` is no log. But `S3 committed: 1` is one if longer logs have such names.
     let longer = rows.iter().filter(|row| has_variable(row) && row.stage.log.len() > 1);
     let shapes_with_variables: Vec<Shape> = longer.map(Row::shape).take(NODES_MAX).collect();
-    let describes_other: Vec<bool> =
-        rows.iter().map(|row| rows.iter().any(|log| gives_value_of(row, log))).collect();
+    let has_plain_names = named_logs.iter().any(|log| log.shape().is_counted() && !has_subscript(log));
+    // `next[1] = 4 3` gives values of a node, unless the logs are written like that, too.
+    let gives_value =
+        |row: &Row| (has_plain_names && has_subscript(row)) || is_value_of_node(row, &named_logs);
+    let describes_other: Vec<bool> = rows.iter().map(|row| !row.says_log && gives_value(row)).collect();
     for (row, describes_other) in rows.iter_mut().zip(describes_other) {
         let is_one_value = row.stage.log.len() == 1 && !row.says_log;
         let is_variable = is_one_value && has_variable(row) && !shapes_with_variables.contains(&row.shape());
         // `Leader: S1` is only about a node whose log is in another row.
-        let is_remark =
-            !row.has_log() && !row.name.is_empty() && row.flaw.is_none() && with_logs.contains(&row.name);
+        let is_remark = !row.has_log() && row.flaw.is_none() && with_logs.contains(&row.name);
         row.part = if is_remark || is_variable {
             Part::Text
         } else if describes_other {
@@ -68,19 +72,24 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
     Ok(readings(rows, family.as_ref(), is_guess))
 }
 
-/// Whether the row gives a value of the node whose log is another row, as in `term[S1] = 2` and `timeout S1: 150`.
-fn gives_value_of(row: &Row, log: &Row) -> bool {
-    if row.says_log || row.says_follower || log.name.is_empty() || !log.has_log() {
-        return false;
-    }
-    let has_title = match row.name.strip_suffix(&log.name) {
+/// Whether the row has one number about a node whose log is in another row, as in `timeout S1: 150`.
+fn is_value_of_node(row: &Row, named_logs: &[&Row]) -> bool {
+    let has_title_before = |log: &&Row| match row.name.strip_suffix(&log.name) {
         // The word “term” does not become a part of the name.
         Some("") => row.says_terms && !log.says_terms,
         // `backup db` can be another node than `db`.
         Some(title) => title.ends_with(' ') && log.shape().is_counted(),
         None => false,
     };
-    has_title && (row.stage.log.len() == 1 || row.written.contains(&format!("[{}]", log.name)))
+    row.stage.log.len() == 1 && !row.says_follower && named_logs.iter().any(has_title_before)
+}
+
+/// Whether the row begins like `next[1] =`. `log[1] =` and `node[1] =` do not count.
+fn has_subscript(row: &Row) -> bool {
+    let Some((label, _)) = row.written.split_once([':', '=']) else { return false };
+    let Some((title, subscript)) = label.trim().split_once('[') else { return false };
+    let is_word = !title.is_empty() && title.chars().all(char::is_alphabetic);
+    is_word && subscript.ends_with(']') && !means(title, means_log) && !means(title, means_node)
 }
 
 /// A row that has no entries is still meant as a log if it has a name such as `S3`. It gets an error.

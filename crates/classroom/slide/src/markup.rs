@@ -32,6 +32,7 @@ fn is_separator_hint(line: &str) -> bool {
 
 /// What a spreadsheet shows in place of a value, if it would otherwise begin a comment. In a cell, that is a word in capitals of
 /// any language, or the `###` of a narrow column. Between spaces, only the usual errors differ from a comment.
+/// The `#2` of `T1#2` is no comment either.
 pub(crate) fn error_cell(line: &str) -> Option<&str> {
     const SEPARATORS: [char; 5] = ['\t', ',', ';', '|', '"'];
     const ERRORS: &str = "#N/A #N/D #NV #DIV/0! #REF! #VALUE! #NAME? #NUM! #NULL! #SPILL! #CALC! #ERROR!";
@@ -39,7 +40,9 @@ pub(crate) fn error_cell(line: &str) -> Option<&str> {
     let word = rest.split(SEPARATORS).next()?.split_whitespace().next()?;
     let is_spanish_error =
         word.contains(['¡', '¿']) && word.ends_with(['!', '?']) && !word.contains(char::is_lowercase);
-    if ERRORS.split(' ').any(|error| error == word) || is_spanish_error {
+    let is_digit = |c: char| c.is_ascii_digit();
+    let joins_numbers = before.ends_with(is_digit) && word.trim_start_matches('#').starts_with(is_digit);
+    if ERRORS.split(' ').any(|error| error == word) || is_spanish_error || joins_numbers {
         return Some(word);
     }
     let cell = rest.split(SEPARATORS).next()?.trim();

@@ -79,6 +79,19 @@ pub(crate) fn of_words(words: &[String]) -> String {
     name.chars().take(NODE_NAME_MAX).collect::<String>().trim_end().to_owned()
 }
 
+/// Whether a name lists several nodes, as `S1 and S2` and `S1-S3` do.
+pub(crate) fn lists_several(name: &str) -> bool {
+    let mut stems = Vec::new();
+    for word in name.split(|c: char| !c.is_alphanumeric()) {
+        match Shape::of(word) {
+            Shape::Numbered(stem) if stems.contains(&stem) => return true,
+            Shape::Numbered(stem) if !stem.is_empty() => stems.push(stem),
+            _ => {}
+        }
+    }
+    false
+}
+
 /// `S4` after `S3`, and `(d)` after `(c)`.
 pub(crate) fn next(name: &str) -> Option<String> {
     let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());

@@ -84,7 +84,15 @@ fn length_of_word(text: &str) -> usize {
     let ends_word =
         |&(at, c): &(usize, char)| separates(c) || c == '|' || chinese_word(&text[at..]).is_some();
     let length = text.char_indices().find(ends_word).map_or(text.len(), |(at, _)| at.max(1));
-    if is_ip_address(&text[..length]) { length + length_of_port(&text[length..]) } else { length }
+    let word = &text[..length];
+    if is_ip_address(word) {
+        return length + length_of_port(&text[length..]);
+    }
+    match word.rsplit_once('.') {
+        // `S1.log` and `S1.term` are about the same node.
+        Some((_, field)) if means(field, means_log) || means(field, means_term) => length - field.len(),
+        _ => length,
+    }
 }
 
 /// The length of the `:2380` with which a text begins, or 0. A short number is more likely the first term.
