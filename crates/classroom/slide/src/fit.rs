@@ -6,7 +6,7 @@
 use recraft_i18n::t;
 use recraft_sim::stage::StagedEntry;
 
-use super::name::Shape;
+use super::name::{self, Shape};
 use super::reading::{Place, Reading};
 use super::row::{Part, Row};
 use super::words::{
@@ -24,10 +24,12 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
     // `commitIndex = 3` is no log. But `S3 committed: 1` is one if longer logs have such names.
     let longer = rows.iter().filter(|row| has_variable(row) && row.stage.log.len() > 1);
     let shapes_with_variables: Vec<Shape> = longer.map(Row::shape).take(NODES_MAX).collect();
-    let has_plain_names = named_logs.iter().any(|log| log.shape().is_counted() && !has_subscript(log));
-    // `next[1] = 4 3` gives values of a node, unless the logs are written like that, too.
-    let gives_value =
-        |row: &Row| (has_plain_names && has_subscript(row)) || is_value_of_node(row, &named_logs);
+    let plain_logs = named_logs.iter().filter(|log| subscript(log).is_none());
+    let nodes: Vec<String> = plain_logs.map(|log| name::identifier(&log.name)).collect();
+    let gives_value = |row: &Row| {
+        let names_node = subscript(row).is_some_and(|node| nodes.contains(&name::identifier(node)));
+        names_node || is_value_of_node(row, &named_logs)
+    };
     let describes_other: Vec<bool> = rows.iter().map(|row| !row.says_log && gives_value(row)).collect();
     for (row, describes_other) in rows.iter_mut().zip(describes_other) {
         let is_one_value = row.stage.log.len() == 1 && !row.says_log;
@@ -84,12 +86,12 @@ fn is_value_of_node(row: &Row, named_logs: &[&Row]) -> bool {
     row.stage.log.len() == 1 && !row.says_follower && named_logs.iter().any(has_title_before)
 }
 
-/// Whether the row begins like `next[1] =`. `log[1] =` and `node[1] =` do not count.
-fn has_subscript(row: &Row) -> bool {
-    let Some((label, _)) = row.written.split_once([':', '=']) else { return false };
-    let Some((title, subscript)) = label.trim().split_once('[') else { return false };
+/// The `S1` of a row that begins like `next[S1] =`. In `log[S1] =` and `node[1] =`, it is the row's own name instead.
+fn subscript(row: &Row) -> Option<&str> {
+    let (label, _) = row.written.split_once([':', '='])?;
+    let (title, subscript) = label.trim().strip_suffix(']')?.split_once('[')?;
     let is_word = !title.is_empty() && title.chars().all(char::is_alphabetic);
-    is_word && subscript.ends_with(']') && !means(title, means_log) && !means(title, means_node)
+    if is_word && !means(title, means_log) && !means(title, means_node) { Some(subscript) } else { None }
 }
 
 /// A row that has no entries is still meant as a log if it has a name such as `S3`. It gets an error.
@@ -124,7 +126,10 @@ fn is_meant_as_log(row: &Row, family: Option<&Shape>) -> bool {
     // `Question 3: 10 points` is a heading, but `3: 1 x 2` has a typo.
     let has_other_words = row.flaw.is_some() || !row.remark_after_entries.is_empty();
     let has_entries = row.has_log() && !row.has_blank_cells && (!has_other_words || row.stage.log.len() > 1);
-    is_empty_log || is_misspelled_empty(row) || (has_name && row.has_colon && has_entries)
+    let is_log_of_several = row.has_log() && name::lists_several(&row.name);
+    is_empty_log
+        || is_misspelled_empty(row)
+        || (has_name && row.has_colon && (has_entries || is_log_of_several))
 }
 
 /// A slide can repeat its indexes above each log.

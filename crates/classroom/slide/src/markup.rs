@@ -30,10 +30,10 @@ fn is_separator_hint(line: &str) -> bool {
     hint.is_some_and(|separator| [",", ";", "\t", "|"].contains(&separator))
 }
 
-/// What a spreadsheet shows in place of a value, if it would otherwise begin a comment. In a cell, that is a word in capitals of
-/// any language, or the `###` of a narrow column. Between spaces, only the usual errors differ from a comment.
-/// The `#2` of `T1#2` is no comment either.
-pub(crate) fn error_cell(line: &str) -> Option<&str> {
+/// The word that seems to begin a comment, but stands where an entry belongs: the `#2` of `T1#2`, or an error of a spreadsheet.
+/// In a cell, such an error is a word in capitals of any language, or the `###` of a narrow column. Between spaces, only the usual
+/// errors differ from a comment.
+pub(crate) fn false_comment(line: &str) -> Option<&str> {
     const SEPARATORS: [char; 5] = ['\t', ',', ';', '|', '"'];
     const ERRORS: &str = "#N/A #N/D #NV #DIV/0! #REF! #VALUE! #NAME? #NUM! #NULL! #SPILL! #CALC! #ERROR!";
     let (before, rest) = line.split_at(comment_start(line)?);

@@ -79,17 +79,28 @@ pub(crate) fn of_words(words: &[String]) -> String {
     name.chars().take(NODE_NAME_MAX).collect::<String>().trim_end().to_owned()
 }
 
-/// Whether a name lists several nodes, as `S1 and S2` and `S1-S3` do.
+/// What tells a node from the others, however its name is written: the `1` of `Server 1` and `s1`, or else the name in lower case.
+pub(crate) fn identifier(name: &str) -> String {
+    let number = &name[name.trim_end_matches(char::is_numeric).len()..];
+    if number.is_empty() { name.to_lowercase() } else { number.to_owned() }
+}
+
+/// Whether a name lists several nodes, as `S1-S3`, `Node 1 and Node 2` and `A and B` do.
 pub(crate) fn lists_several(name: &str) -> bool {
+    let words: Vec<&str> = name.split([' ', '-', '/', '+', '&']).collect();
     let mut stems = Vec::new();
-    for word in name.split(|c: char| !c.is_alphanumeric()) {
-        match Shape::of(word) {
-            Shape::Numbered(stem) if stems.contains(&stem) => return true,
-            Shape::Numbered(stem) if !stem.is_empty() => stems.push(stem),
-            _ => {}
+    for (index, word) in words.iter().enumerate() {
+        let stem = word.trim_end_matches(char::is_numeric);
+        let has_number = stem.len() < word.len() || words.get(index + 1).is_some_and(|next| is_number(next));
+        if has_number && !stem.is_empty() {
+            if stems.contains(&stem) {
+                return true;
+            }
+            stems.push(stem);
         }
     }
-    false
+    let is_capital = |word: &&str| word.len() == 1 && word.starts_with(char::is_uppercase);
+    name.split(' ').filter(is_capital).count() > 1
 }
 
 /// `S4` after `S3`, and `(d)` after `(c)`.

@@ -4,7 +4,7 @@ use recraft_i18n::t;
 use recraft_scenario::typed;
 
 use super::grid::{self, Line};
-use super::markup::error_cell;
+use super::markup::false_comment;
 use super::name::Shape;
 use super::reading::Reading;
 use super::row::{Part, Row};
@@ -38,7 +38,7 @@ impl Sheet {
 
     /// If pairs fit in both orders, `is_swapped` takes the less likely one.
     pub(crate) fn read_pairs(text: &str, is_swapped: bool) -> Result<Self, Unreadable> {
-        check_error_cells(text)?;
+        check_false_comments(text)?;
         check_comments(text)?;
         let mut readings = Vec::new();
         let mut lines = match stacked::as_rows(text) {
@@ -269,9 +269,9 @@ fn check_comments(text: &str) -> Result<(), Unreadable> {
 }
 
 /// A spreadsheet's `#N/A` would begin a comment, and so hide the rest of its row.
-fn check_error_cells(text: &str) -> Result<(), Unreadable> {
+fn check_false_comments(text: &str) -> Result<(), Unreadable> {
     for (written, number) in typed::lines(text).into_iter().zip(1..) {
-        if let Some(cell) = error_cell(written) {
+        if let Some(cell) = false_comment(written) {
             return Err(Unreadable::new(number, written, row_reader::not_a_term(cell), None));
         }
     }

@@ -89,7 +89,7 @@ fn length_of_word(text: &str) -> usize {
         return length + length_of_port(&text[length..]);
     }
     match word.rsplit_once('.') {
-        // `S1.log` and `S1.term` are about the same node.
+        // `S1.log` and `S1.term` are about the same node. The word ends with the dot, which a name drops later.
         Some((_, field)) if means(field, means_log) || means(field, means_term) => length - field.len(),
         _ => length,
     }
