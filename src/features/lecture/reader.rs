@@ -3,7 +3,7 @@
 use crate::page::browser_tab::options;
 
 use super::comments::{CommentState, Parts};
-use super::front_matter;
+use super::front_matter::FrontMatter;
 use super::line::{Linked, bullet_of, defined_target, heading_of, is_comment, links_in, resembles_comment};
 use super::list::{Content, Flaw, FlawKind, Lecture, LectureItem};
 use super::target::names_something;
@@ -23,14 +23,8 @@ pub enum Hidden {
 pub fn read(text: &str, hidden: Hidden) -> Lecture {
     let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
     let lines: Vec<&str> = text.split(['\n', '\r']).collect();
-    let (settings, later) = lines.split_at(front_matter::line_count(&lines));
-    let mut reader = Reader { later, hidden, ..Reader::default() };
-    for line in settings {
-        reader.keep_hidden(line);
-        if heading_of(line).is_some() || !links_in(line).is_empty() {
-            reader.report(FlawKind::SlideInFrontMatter);
-        }
-    }
+    let mut reader = Reader { later: &lines, hidden, ..Reader::default() };
+    reader.read_beginning();
     while let Some(line) = reader.later.split_off_first() {
         reader.read_line(line);
     }
@@ -77,6 +71,32 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
+    /// Reads up to the end of the front matter, or else up to the first visible line.
+    fn read_beginning(&mut self) {
+        let mut begins_text = true;
+        while self.lecture.items.is_empty() {
+            if self.comment == CommentState::Outside
+                && let Some(front_matter) = FrontMatter::read(self.later, begins_text)
+            {
+                return self.read_front_matter(front_matter);
+            }
+            let Some(line) = self.later.split_off_first() else { return };
+            self.read_line(line);
+            begins_text = false;
+        }
+    }
+
+    fn read_front_matter(&mut self, front_matter: FrontMatter) {
+        let (settings, later) = self.later.split_at(front_matter.line_count);
+        self.later = later;
+        for line in settings {
+            self.keep_hidden(line);
+        }
+        if front_matter.resembles_slide {
+            self.report(FlawKind::SlideInFrontMatter);
+        }
+    }
+
     fn read_line(&mut self, source: &str) {
         if self.comment != CommentState::Inside && is_fence(source.trim()) {
             self.comment = CommentState::Outside;

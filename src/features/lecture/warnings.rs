@@ -59,7 +59,7 @@ fn of_flaw(kind: FlawKind) -> &'static str {
         FlawKind::UnclosedComment => t!("A comment is not closed. End it with two hyphens and “>”."),
         FlawKind::HiddenSlide => t!("A comment hides a heading or a URL, which is therefore not a slide."),
         FlawKind::SlideInFrontMatter => t!(
-            "The front matter at the top of the text hides a heading or a URL. If it is meant as a slide, remove the line that opens it."
+            "The first lines are read as front matter, so the room does not see them. If they are meant as a slide, remove the first “---”."
         ),
         FlawKind::VisibleComment => t!(
             "The room sees this comment. To hide it, write “[//]: # (note)” on a line of its own, without a URL of the lab."
