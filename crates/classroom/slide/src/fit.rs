@@ -6,11 +6,12 @@
 use recraft_i18n::t;
 use recraft_sim::stage::StagedEntry;
 
-use super::name::{self, Shape};
+use super::name::Shape;
 use super::reading::{Place, Reading};
 use super::row::{Part, Row};
+use super::row_reader::one_line_for_each_node;
 use super::words::{
-    means, means_log, means_names, means_node, means_state, mentions_variable, names_variable,
+    means, means_log, means_names, means_node, means_role, means_state, mentions_variable, names_variable,
 };
 use super::{NODES_MAX, Unreadable, shortened};
 
@@ -24,21 +25,15 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
     // `commitIndex = 3` is no log. But `S3 committed: 1` is one if longer logs have such names.
     let longer = rows.iter().filter(|row| has_variable(row) && row.stage.log.len() > 1);
     let shapes_with_variables: Vec<Shape> = longer.map(Row::shape).take(NODES_MAX).collect();
-    let plain_logs = named_logs.iter().filter(|log| subscript(log).is_none());
-    let nodes: Vec<String> = plain_logs.map(|log| name::identifier(&log.name)).collect();
-    let gives_value = |row: &Row| {
-        let names_node = subscript(row).is_some_and(|node| nodes.contains(&name::identifier(node)));
-        names_node || is_value_of_node(row, &named_logs)
-    };
-    let describes_other: Vec<bool> = rows.iter().map(|row| !row.says_log && gives_value(row)).collect();
-    for (row, describes_other) in rows.iter_mut().zip(describes_other) {
+    let are_values: Vec<bool> = rows.iter().map(|row| is_value_of_node(row, &named_logs)).collect();
+    for (row, is_value) in rows.iter_mut().zip(are_values) {
         let is_one_value = row.stage.log.len() == 1 && !row.says_log;
         let is_variable = is_one_value && has_variable(row) && !shapes_with_variables.contains(&row.shape());
         // `Leader: S1` is only about a node whose log is in another row.
         let is_remark = !row.has_log() && row.flaw.is_none() && with_logs.contains(&row.name);
         row.part = if is_remark || is_variable {
             Part::Text
-        } else if describes_other {
+        } else if is_value {
             Part::LeftOut
         } else {
             part_by_itself(row)
@@ -53,6 +48,7 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
     let has_words_with_colons = rows.iter().filter(is_word_with_colon).count() > 1;
     for row in rows.iter_mut().filter(|row| row.part == Part::Log && !row.says_log) {
         let is_stranger = match &family {
+            Some(family) if family.is_counted() && assigns_to_array(row) => !fits(row, family),
             _ if is_meant_as_log(row, family.as_ref()) => false,
             // `Question 3` looks like `bob: 3`, but for the colon.
             Some(Shape::Word) if has_words_with_colons && row.shape() == Shape::Word => {
@@ -65,6 +61,10 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
             row.part = if row.check().is_ok() || could_be_indexes(row) { Part::LeftOut } else { Part::Text };
         }
     }
+    let is_odd_log = |row: &Row| row.part == Part::Log && family != Some(row.shape());
+    if let Some(row) = rows.iter().find(|row| is_odd_log(row) && lists_several_nodes(row)) {
+        return Err(row.refuse(one_line_for_each_node()));
+    }
     let is_guess = find_indexes(rows);
     if !rows.iter().any(|row| row.part == Part::Log)
         && let Some(first) = rows.iter().find(|row| row.part != Part::Indexes)
@@ -76,22 +76,47 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
 
 /// Whether the row has one number about a node whose log is in another row, as in `timeout S1: 150`.
 fn is_value_of_node(row: &Row, named_logs: &[&Row]) -> bool {
-    let has_title_before = |log: &&Row| match row.name.strip_suffix(&log.name) {
-        // The word “term” does not become a part of the name.
-        Some("") => row.says_terms && !log.says_terms,
+    if row.stage.log.len() != 1 || row.says_log || row.says_follower {
+        return false;
+    }
+    // `S3 [voted S1]: 1` has a name of its own.
+    let begins_with_name = row.name.split(' ').next().is_some_and(|word| Shape::of(word).is_counted());
+    named_logs.iter().any(|log| {
+        if row.name.eq_ignore_ascii_case(&log.name) {
+            // The word “term” does not become a part of the name.
+            return row.says_terms && !log.says_terms;
+        }
+        let has_title = row.name.strip_suffix(&log.name).is_some_and(|title| title.ends_with(' '));
         // `backup db` can be another node than `db`.
-        Some(title) => title.ends_with(' ') && log.shape().is_counted(),
-        None => false,
-    };
-    row.stage.log.len() == 1 && !row.says_follower && named_logs.iter().any(has_title_before)
+        has_title && !begins_with_name && log.shape().is_counted()
+    })
 }
 
-/// The `S1` of a row that begins like `next[S1] =`. In `log[S1] =` and `node[1] =`, it is the row's own name instead.
-fn subscript(row: &Row) -> Option<&str> {
-    let (label, _) = row.written.split_once([':', '='])?;
-    let (title, subscript) = label.trim().strip_suffix(']')?.split_once('[')?;
-    let is_word = !title.is_empty() && title.chars().all(char::is_alphabetic);
-    if is_word && !means(title, means_log) && !means(title, means_node) { Some(subscript) } else { None }
+/// Whether the row begins like `next[S1] =`. `log[S1] =` and `leader[S1] =` begin a log.
+fn assigns_to_array(row: &Row) -> bool {
+    let Some((label, _)) = row.written.split_once('=') else { return false };
+    let Some((array, _)) = label.trim().split_once('[') else { return false };
+    let is_variable =
+        array.len() > 1 && array.starts_with(char::is_lowercase) && array.chars().all(char::is_alphabetic);
+    let begins_log = means(array, means_log) || means(array, means_node) || means(array, means_role);
+    is_variable && !begins_log && label.trim_end().ends_with(']')
+}
+
+/// Whether the row gives one log to several nodes, as `S1, S2: 1 1` and `A and B: 1 1` do.
+fn lists_several_nodes(row: &Row) -> bool {
+    let Some((label, _)) = row.written.split_once([':', '=']) else { return false };
+    let label = label.trim_start_matches(|c: char| !c.is_alphanumeric());
+    [",", "&", "/", "-", "–", " and ", " y ", "和", "、"].into_iter().any(|joiner| {
+        let Some((first, rest)) = label.split_once(joiner) else { return false };
+        let second = rest.split(joiner).next().unwrap_or(rest);
+        let shape = Shape::of(first.trim());
+        // In `A - L`, the second letter is a role.
+        let is_remark = matches!(shape, Shape::Lettered(_)) && matches!(joiner, "-" | "–" | "/");
+        label.starts_with(char::is_alphabetic)
+            && shape.is_counted()
+            && shape == Shape::of(second.trim())
+            && !is_remark
+    })
 }
 
 /// A row that has no entries is still meant as a log if it has a name such as `S3`. It gets an error.
@@ -126,10 +151,7 @@ fn is_meant_as_log(row: &Row, family: Option<&Shape>) -> bool {
     // `Question 3: 10 points` is a heading, but `3: 1 x 2` has a typo.
     let has_other_words = row.flaw.is_some() || !row.remark_after_entries.is_empty();
     let has_entries = row.has_log() && !row.has_blank_cells && (!has_other_words || row.stage.log.len() > 1);
-    let is_log_of_several = row.has_log() && name::lists_several(&row.name);
-    is_empty_log
-        || is_misspelled_empty(row)
-        || (has_name && row.has_colon && (has_entries || is_log_of_several))
+    is_empty_log || is_misspelled_empty(row) || (has_name && row.has_colon && has_entries)
 }
 
 /// A slide can repeat its indexes above each log.

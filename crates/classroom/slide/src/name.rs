@@ -79,30 +79,6 @@ pub(crate) fn of_words(words: &[String]) -> String {
     name.chars().take(NODE_NAME_MAX).collect::<String>().trim_end().to_owned()
 }
 
-/// What tells a node from the others, however its name is written: the `1` of `Server 1` and `s1`, or else the name in lower case.
-pub(crate) fn identifier(name: &str) -> String {
-    let number = &name[name.trim_end_matches(char::is_numeric).len()..];
-    if number.is_empty() { name.to_lowercase() } else { number.to_owned() }
-}
-
-/// Whether a name lists several nodes, as `S1-S3`, `Node 1 and Node 2` and `A and B` do.
-pub(crate) fn lists_several(name: &str) -> bool {
-    let words: Vec<&str> = name.split([' ', '-', '/', '+', '&']).collect();
-    let mut stems = Vec::new();
-    for (index, word) in words.iter().enumerate() {
-        let stem = word.trim_end_matches(char::is_numeric);
-        let has_number = stem.len() < word.len() || words.get(index + 1).is_some_and(|next| is_number(next));
-        if has_number && !stem.is_empty() {
-            if stems.contains(&stem) {
-                return true;
-            }
-            stems.push(stem);
-        }
-    }
-    let is_capital = |word: &&str| word.len() == 1 && word.starts_with(char::is_uppercase);
-    name.split(' ').filter(is_capital).count() > 1
-}
-
 /// `S4` after `S3`, and `(d)` after `(c)`.
 pub(crate) fn next(name: &str) -> Option<String> {
     let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());

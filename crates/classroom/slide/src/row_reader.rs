@@ -68,9 +68,6 @@ pub(crate) fn read_text(text: &str) -> Option<Row> {
     }
     let mut row = reader.row;
     row.name = name::of_words(&reader.name);
-    if row.has_log() && name::lists_several(&row.name) {
-        row.flaw.get_or_insert_with(one_line_for_each_node);
-    }
     row.remarks.append(&mut remarks);
     Some(row)
 }
