@@ -104,6 +104,19 @@ fn no_link_contains_the_solution_of_a_task_or_a_comment_of_a_lecture() {
 }
 
 #[test]
+fn the_dialog_shows_what_it_hides_as_front_matter() {
+    let mut lab = Lab::open("?preset=three");
+    lab.open_dialog(Dialog::Lecture);
+    for (text, is_hidden) in
+        [("---\ntitle: Raft\n\n# Welcome\n---\n# Two", true), ("# Welcome\n---\n# Two", false)]
+    {
+        lab.send(Msg::Lecture(LectureMsg::Type(text.into())));
+        lab.wait();
+        assert_eq!(lab.text("lecture-front-matter").contains("# Welcome"), is_hidden, "{text}");
+    }
+}
+
+#[test]
 fn an_option_of_a_url_that_has_no_effect_says_so() {
     let clients = |lab: &Lab| lab.session().history().run().commands.len();
     let lab = Lab::open("?preset=three&load=32");

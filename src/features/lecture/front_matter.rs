@@ -2,44 +2,36 @@
 //!
 //! Dashes also separate slides, and a YAML comment looks like a heading. So a slide such as `# State`, `term: 3` is YAML, too.
 
-use super::line::heading_of;
-
 /// Keys that such programs use, and that hardly begin a line of a slide.
 const USUAL_KEYS: [&str; 8] = ["title", "author", "date", "marp", "theme", "layout", "format", "draft"];
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct FrontMatter {
-    /// Includes the two lines that enclose it.
-    pub line_count: usize,
-    /// Whether its author can have meant it as a slide.
-    pub resembles_slide: bool,
+/// The length of the front matter with which these lines begin, including the two lines that enclose it.
+/// `is_at_top` says whether they are the first lines of the text.
+pub fn line_count(lines: &[&str], is_at_top: bool) -> Option<usize> {
+    let (opening, later) = lines.split_first()?;
+    let lines_before = |closing: &str| Some(&later[..later.iter().position(|line| line.trim() == closing)?]);
+    let settings = match opening.trim() {
+        "+++" => lines_before("+++")?,
+        "---" => {
+            let settings = yaml_before_dots(later).or_else(|| lines_before("---"))?;
+            let begins_with_key =
+                settings.first().is_some_and(|line| line.contains(':') && !line.starts_with('#'));
+            let is_usual_yaml = is_yaml(settings) && has_usual_key(settings);
+            if !(is_usual_yaml || is_at_top && begins_with_key) {
+                return None;
+            }
+            settings
+        }
+        _ => return None,
+    };
+    Some(settings.len() + 2)
 }
 
-impl FrontMatter {
-    /// The front matter with which these lines begin. `begins_text` is false if comments or empty lines stand above them.
-    pub fn read(lines: &[&str], begins_text: bool) -> Option<Self> {
-        let (opening, later) = lines.split_first()?;
-        let lines_before =
-            |closing: &str| Some(&later[..later.iter().position(|line| line.trim() == closing)?]);
-        if opening.trim() == "+++" {
-            return Some(Self { line_count: lines_before("+++")?.len() + 2, resembles_slide: false });
-        }
-        if opening.trim() != "---" {
-            return None;
-        }
-        // YAML can also end with dots.
-        let end_of_yaml = later.iter().position(|line| matches!(line.trim_end(), "---" | "..."));
-        let yaml = end_of_yaml.map(|end| &later[..end]).filter(|lines| is_yaml(lines));
-        let settings = yaml.or_else(|| lines_before("---"))?;
-
-        let first = settings.iter().find(|line| !line.is_empty())?;
-        let begins_with_setting = begins_text && settings[0].contains(':') && !settings[0].starts_with('#');
-        if !begins_with_setting && !yaml.is_some_and(has_usual_key) {
-            return None;
-        }
-        let resembles_slide = yaml.is_none() || heading_of(first).is_some();
-        Some(Self { line_count: settings.len() + 2, resembles_slide })
-    }
+/// YAML can end with three dots instead of dashes.
+fn yaml_before_dots<'a>(lines: &'a [&'a str]) -> Option<&'a [&'a str]> {
+    let end =
+        lines.iter().take_while(|line| line.trim() != "---").position(|line| line.trim_end() == "...")?;
+    if is_yaml(&lines[..end]) { Some(&lines[..end]) } else { None }
 }
 
 /// Whether each line is a setting, continues one, or is a comment.
@@ -55,7 +47,7 @@ fn is_yaml(lines: &[&str]) -> bool {
         if line.starts_with(['-', '*']) || value.starts_with('/') {
             return false;
         }
-        can_have_list = value.trim().is_empty();
+        can_have_list = value.trim().is_empty() || value.trim().starts_with('#');
     }
     true
 }
@@ -66,41 +58,27 @@ fn has_usual_key(lines: &[&str]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::features::lecture::list::{Flaw, FlawKind, Lecture, without_comments};
+    use crate::features::lecture::list::{Lecture, without_comments};
 
     const SLIDES: &str = "# One\n\n---\n# Two\n";
-
-    fn flaws_of_hidden(front_matter: &str) -> Vec<Flaw> {
-        let text = format!("{front_matter}\n{SLIDES}");
-        assert_eq!(without_comments(&text), "# One\n\n# Two\n", "{front_matter}");
-        let lecture = Lecture::read(&text).unwrap();
-        assert!(lecture.text().starts_with(front_matter.trim()), "{front_matter}");
-        assert_eq!(Lecture::read(&lecture.text()).as_ref(), Ok(&lecture));
-        lecture.flaws
-    }
 
     #[test]
     fn front_matter_is_hidden_as_each_program_writes_it() {
         for front_matter in [
             "---\nnotes: n3 wins\n# theme: gaia\n---",
-            "---\n\nmarp: true\nnotes: |\n  n3 wins\ntags:\n- raft\n---",
+            "---\n\nmarp: true\nnotes: |\n  n3 wins\ntags: # topics\n- raft\n---",
             "---\ntitle: Raft\nnotes: |\n  n3 wins\n  ...\n...",
             "<!-- markdownlint-disable -->\n---\ntitle: Raft\n---",
             "<!--\nCopyright\n-->\n[//]: # (lint)\n---\ntitle: Raft\n---",
             "\n\n---\ntheme: gaia\nexam answer: n3\ntags: [\n  raft,\n]\n---",
+            "---\n# Week 3\ntitle: Raft\n ---",
             "+++\n# Week 3\nnotes = \"n3 wins\"\n+++",
         ] {
-            assert_eq!(flaws_of_hidden(front_matter), [], "{front_matter}");
-        }
-    }
-
-    #[test]
-    fn front_matter_that_resembles_a_slide_is_marked() {
-        for lines in
-            ["# Week 3\nauthor: Ada", "Question: who wins?\nThink first.", "Next: votes\n\n?lesson=a"]
-        {
-            let flaws = flaws_of_hidden(&format!("---\n{lines}\n---"));
-            assert_eq!(flaws, [Flaw { index: 0, kind: FlawKind::SlideInFrontMatter }], "{lines}");
+            let text = format!("{front_matter}\n{SLIDES}");
+            assert_eq!(without_comments(&text), "# One\n\n# Two\n", "{front_matter}");
+            let lecture = Lecture::read(&text).unwrap();
+            assert!(lecture.text().starts_with(front_matter.trim()), "{front_matter}");
+            assert_eq!(Lecture::read(&lecture.text()), Ok(lecture));
         }
     }
 

@@ -22,6 +22,8 @@ pub struct Lecture {
     pub items: Vec<LectureItem>,
     /// The lines before the first item, which the room does not see.
     pub(super) preamble: String,
+    /// The part of the preamble that has the settings for another program.
+    pub(super) front_matter: Option<String>,
     pub flaws: Vec<Flaw>,
 }
 
@@ -56,8 +58,6 @@ pub enum FlawKind {
     UnclosedComment,
     /// A comment contains a heading or a URL. Its end may be a stray `-->`.
     HiddenSlide,
-    /// Front matter begins with a heading, or is not YAML. The dashes around it may be meant to separate slides.
-    SlideInFrontMatter,
     /// A line looks like a comment, but the room sees it.
     VisibleComment,
     UnclosedCode,

@@ -3,7 +3,7 @@
 use crate::page::browser_tab::options;
 
 use super::comments::{CommentState, Parts};
-use super::front_matter::FrontMatter;
+use super::front_matter;
 use super::line::{Linked, bullet_of, defined_target, heading_of, is_comment, links_in, resembles_comment};
 use super::list::{Content, Flaw, FlawKind, Lecture, LectureItem};
 use super::target::names_something;
@@ -73,27 +73,25 @@ struct Reader<'a> {
 impl Reader<'_> {
     /// Reads up to the end of the front matter, or else up to the first visible line.
     fn read_beginning(&mut self) {
-        let mut begins_text = true;
+        let mut is_at_top = true;
         while self.lecture.items.is_empty() {
             if self.comment == CommentState::Outside
-                && let Some(front_matter) = FrontMatter::read(self.later, begins_text)
+                && let Some(line_count) = front_matter::line_count(self.later, is_at_top)
             {
-                return self.read_front_matter(front_matter);
+                return self.read_front_matter(line_count);
             }
             let Some(line) = self.later.split_off_first() else { return };
             self.read_line(line);
-            begins_text = false;
+            is_at_top = false;
         }
     }
 
-    fn read_front_matter(&mut self, front_matter: FrontMatter) {
-        let (settings, later) = self.later.split_at(front_matter.line_count);
+    fn read_front_matter(&mut self, line_count: usize) {
+        let (settings, later) = self.later.split_at(line_count);
         self.later = later;
+        self.lecture.front_matter = Some(settings.join("\n"));
         for line in settings {
             self.keep_hidden(line);
-        }
-        if front_matter.resembles_slide {
-            self.report(FlawKind::SlideInFrontMatter);
         }
     }
 

@@ -55,11 +55,25 @@ pub fn lecture(lectures: &Lectures, page: &Page) -> Html {
         .child(chooser::heading(lectures, on))
         .child(buttons(lectures, page))
         .children(problems(lectures).into_iter().map(problem))
+        .child(lectures.lecture.front_matter.as_deref().map(front_matter))
         .child(content)
         .child(chooser::removed(lectures, on))
         .child(has_link.then(|| sharing(lectures)))
         .child(lectures.probes())
         .into()
+}
+
+/// Says what the lab hides, because the dashes around it can also be meant to separate slides.
+fn front_matter(lines: &str) -> Element {
+    el("details")
+        .class("lecture-front-matter")
+        .id("lecture-front-matter")
+        .child(
+            el("summary")
+                .class("dim")
+                .child(t!("The first lines are front matter, which students do not see.")),
+        )
+        .child(el("pre").child(lines.to_owned()))
 }
 
 /// What is wrong with the lecture as a whole.

@@ -58,9 +58,6 @@ fn of_flaw(kind: FlawKind) -> &'static str {
     match kind {
         FlawKind::UnclosedComment => t!("A comment is not closed. End it with two hyphens and “>”."),
         FlawKind::HiddenSlide => t!("A comment hides a heading or a URL, which is therefore not a slide."),
-        FlawKind::SlideInFrontMatter => t!(
-            "The first lines are read as front matter, so the room does not see them. If they are meant as a slide, remove the first “---”."
-        ),
         FlawKind::VisibleComment => t!(
             "The room sees this comment. To hide it, write “[//]: # (note)” on a line of its own, without a URL of the lab."
         ),
