@@ -16,8 +16,9 @@ pub fn line_count(lines: &[&str], is_at_top: bool) -> Option<usize> {
             let settings = yaml_before_dots(later).or_else(|| lines_before("---"))?;
             let begins_with_key =
                 settings.first().is_some_and(|line| line.contains(':') && !line.starts_with('#'));
-            let is_usual_yaml = is_yaml(settings) && has_usual_key(settings);
-            if !(is_usual_yaml || is_at_top && begins_with_key) {
+            let is_front_matter =
+                (is_at_top && begins_with_key) || (is_yaml(settings) && has_usual_key(settings));
+            if !is_front_matter {
                 return None;
             }
             settings
