@@ -107,10 +107,11 @@ impl Page {
     /// The same after the user has done something. If the address could not be opened, a reload tries it again, until the user
     /// has worked on the run that the page shows instead.
     pub fn store_work(&mut self) {
-        if self.activities.has_work(&self.session) {
+        let has_work = self.activities.has_work(&self.session);
+        if has_work {
             self.name_entry();
         }
-        if !self.store() && self.activities.has_work(&self.session) {
+        if !self.store() && has_work {
             keep::note_unstored_work();
         }
     }

@@ -19,25 +19,9 @@ use super::{NODES_MAX, Unreadable, shortened};
 const LEAST_INDEXES: usize = 4;
 
 pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable> {
-    let named_logs: Vec<&Row> = rows.iter().filter(|row| row.has_log() && !row.name.is_empty()).collect();
-    let with_logs: Vec<String> = named_logs.iter().map(|row| row.name.clone()).collect();
-    let has_variable = |row: &Row| names_variable(&row.name) || mentions_variable(&row.name);
-    // `commitIndex = 3` is no log. But `S3 committed: 1` is one if longer logs have such names.
-    let longer = rows.iter().filter(|row| has_variable(row) && row.stage.log.len() > 1);
-    let shapes_with_variables: Vec<Shape> = longer.map(Row::shape).take(NODES_MAX).collect();
-    let are_values: Vec<bool> = rows.iter().map(|row| is_value_of_node(row, &named_logs)).collect();
-    for (row, is_value) in rows.iter_mut().zip(are_values) {
-        let is_one_value = row.stage.log.len() == 1 && !row.says_log;
-        let is_variable = is_one_value && has_variable(row) && !shapes_with_variables.contains(&row.shape());
-        // `Leader: S1` is only about a node whose log is in another row.
-        let is_remark = !row.has_log() && row.flaw.is_none() && with_logs.contains(&row.name);
-        row.part = if is_remark || is_variable {
-            Part::Text
-        } else if is_value {
-            Part::LeftOut
-        } else {
-            part_by_itself(row)
-        };
+    let parts = first_parts(rows);
+    for (row, part) in rows.iter_mut().zip(parts) {
+        row.part = part;
     }
     check_indexes(rows)?;
     let family = family(rows);
@@ -74,9 +58,33 @@ pub(crate) fn assign_parts(rows: &mut [Row]) -> Result<Vec<Reading>, Unreadable>
     Ok(readings(rows, family.as_ref(), is_guess))
 }
 
-/// Whether the row has one number about a node whose log is in another row, as in `timeout S1: 150`.
+/// The part of each row before the family is known.
+fn first_parts(rows: &[Row]) -> Vec<Part> {
+    let named_logs: Vec<&Row> = rows.iter().filter(|row| row.has_log() && !row.name.is_empty()).collect();
+    let has_variable = |row: &Row| names_variable(&row.name) || mentions_variable(&row.name);
+    // `commitIndex = 3` is no log. But `S3 committed: 1` is one if longer logs have such names.
+    let longer = rows.iter().filter(|row| has_variable(row) && row.stage.log.len() > 1);
+    let shapes_with_variables: Vec<Shape> = longer.map(Row::shape).take(NODES_MAX).collect();
+    let part = |row: &Row| {
+        let is_one_value = row.stage.log.len() == 1 && !row.says_log;
+        let is_variable = is_one_value && has_variable(row) && !shapes_with_variables.contains(&row.shape());
+        // `Leader: S1` is only about a node whose log is in another row.
+        let is_remark =
+            !row.has_log() && row.flaw.is_none() && named_logs.iter().any(|log| log.name == row.name);
+        if is_remark || is_variable {
+            Part::Text
+        } else if is_one_value && is_value_of_node(row, &named_logs) {
+            Part::LeftOut
+        } else {
+            part_by_itself(row)
+        }
+    };
+    rows.iter().map(part).collect()
+}
+
+/// Whether the only number of this row is about a node whose log is in another row, as in `timeout S1: 150`.
 fn is_value_of_node(row: &Row, named_logs: &[&Row]) -> bool {
-    if row.stage.log.len() != 1 || row.says_log || row.says_follower {
+    if row.says_follower {
         return false;
     }
     // `S3 [voted S1]: 1` has a name of its own.
