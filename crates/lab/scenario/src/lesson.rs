@@ -151,7 +151,9 @@ pub(crate) fn minutes(steps: &[Step]) -> u32 {
                 let choices = question.choices.iter().map(|choice| choice.text.as_str());
                 choices.chain([&*question.text]).chain(question.because.as_deref()).map(word_count).sum()
             }
-            Instruction::Reveal { because } => because.as_deref().map_or(0, word_count),
+            Instruction::Reveal { because } => {
+                because.iter().map(|reason| word_count(&reason.text)).max().unwrap_or(0)
+            }
             Instruction::Name { .. } | Instruction::Expect(_) | Instruction::You { .. } => continue,
             _ => {
                 plays = has_begun;

@@ -364,7 +364,7 @@ impl<'a> Player<'a> {
                     return Err(t!("there is no open question").into());
                 };
                 let RightAnswer { text: answer, whys } = self.answer(&asked)?;
-                let because = because.as_ref().map(|because| self.with_names(because));
+                let because = self.fitting_reason(&asked, because).map(|because| self.with_names(because));
                 self.tell(line, Telling::Revealed { answer, because, whys });
             }
             Instruction::Expect(condition) => {

@@ -179,7 +179,7 @@ impl Sketch {
         let knows = |step: &Step| matches!(&step.instruction, Instruction::Ask(asks) if asks.is_answered_now);
         if let Some(place) = scenario.steps.iter().position(knows) {
             scenario.steps.truncate(place + 1);
-            scenario.steps.push(Step { line: 0, instruction: Instruction::Reveal { because: None } });
+            scenario.steps.push(Step { line: 0, instruction: Instruction::Reveal { because: Vec::new() } });
         }
         Some(Self { setup, scenario })
     }

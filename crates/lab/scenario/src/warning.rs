@@ -140,7 +140,7 @@ fn texts_of(instruction: &Instruction) -> Vec<&String> {
             let choices = question.choices.iter().map(|choice| &choice.text);
             choices.chain([&question.text]).chain(&question.because).collect()
         }
-        Instruction::Reveal { because } => because.iter().collect(),
+        Instruction::Reveal { because } => because.iter().map(|reason| &reason.text).collect(),
         _ => Vec::new(),
     }
 }

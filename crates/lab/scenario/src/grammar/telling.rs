@@ -166,6 +166,11 @@ fn choice(line: &mut Line<'_>) -> Read<Choice> {
         }
         return Ok(Choice { text: String::new(), when: Some(when?), among: Some(among) });
     }
+    text_with_condition(line)
+}
+
+/// `"a"`, `"a" when n1 leads`, `"a" otherwise`
+fn text_with_condition(line: &mut Line<'_>) -> Read<Choice> {
     let text = quoted(line)?;
     let when = if has(line, "otherwise") {
         Some(Condition::Otherwise)
@@ -191,10 +196,11 @@ pub(super) fn you(line: &mut Line<'_>) -> Read<Instruction> {
     Ok(Instruction::You { node, in_merges })
 }
 
-/// `reveal because "…"`
+/// `reveal because "…"`, `reveal because "…" when n1 leads | "…" otherwise`
 pub(super) fn reveal(line: &mut Line<'_>) -> Read<Instruction> {
     words(line, "reveal")?;
-    let because = if has(line, "because") { Some(quoted(line)?) } else { None };
+    let because =
+        if has(line, "because") { nodes::separated(line, "|", text_with_condition)? } else { Vec::new() };
     Ok(Instruction::Reveal { because })
 }
 

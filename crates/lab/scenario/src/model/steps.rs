@@ -2,7 +2,7 @@
 
 use recraft_sim::codec_of_choice;
 
-use super::{Caption, ChallengeLines, Condition, Group, Move, Order, Question, Who};
+use super::{Caption, ChallengeLines, Choice, Condition, Group, Move, Order, Question, Who};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
@@ -63,7 +63,8 @@ pub enum Instruction {
     Ask(Question),
     /// Show the answer to the last question.
     Reveal {
-        because: Option<String>,
+        /// The reader gets the first of these texts whose condition is met, or that has none.
+        because: Vec<Choice>,
     },
     /// A condition that must be met now.
     Expect(Condition),

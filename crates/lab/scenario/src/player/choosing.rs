@@ -192,6 +192,20 @@ impl Player<'_> {
         }
     }
 
+    /// The first of these reasons that fits the state which decides the answer.
+    pub(super) fn fitting_reason<'a>(
+        &self,
+        asked: &PendingQuestion,
+        reasons: &'a [Choice],
+    ) -> Option<&'a str> {
+        let (world, names) = self.state_for(asked);
+        let fits = |reason: &&Choice| match &reason.when {
+            None | Some(Condition::Otherwise) => true,
+            Some(when) => check(world, names, when).is_ok(),
+        };
+        reasons.iter().find(fits).map(|reason| reason.text.as_str())
+    }
+
     /// The right choice, with the reasons for each choice.
     pub(super) fn answer(&self, asked: &PendingQuestion) -> Result<RightAnswer, String> {
         let text = self.right_choice(asked)?;

@@ -249,3 +249,20 @@ fn an_answer_about_a_losing_side_names_the_candidate_in_its_picture() {
     let explanation = whys(&report).join(" ");
     assert!(explanation.contains("n2 can get") && explanation.contains("n5 can get"), "{explanation}");
 }
+
+#[test]
+fn the_reason_for_an_answer_fits_the_case_that_was_drawn() {
+    let entry = Entry::all_templates().into_iter().find(|entry| entry.name() == "chapter-5-pull").unwrap();
+    let mut cases = [0; 2];
+    for seed in 0..6 {
+        let asked = question(entry.source(), seed).unwrap();
+        let because = asked.report.told.iter().find_map(|told| match &told.what {
+            Telling::Revealed { because, .. } => because.clone(),
+            _ => None,
+        });
+        let stays = asked.choices[asked.right] == "Still c1";
+        assert_eq!(because.unwrap().contains("enters its own cluster"), !stays, "{seed}");
+        cases[usize::from(stays)] += 1;
+    }
+    assert!(!cases.contains(&0), "{cases:?}");
+}
