@@ -38,6 +38,8 @@ use model::{OpenExperiment, Texts};
 
 /// How long before its fault an opened run starts, in microseconds.
 const BEFORE_US: u64 = 50_000;
+/// So many finished experiments keep their results.
+const FINISHED_MAX: usize = 4;
 
 #[derive(Default)]
 pub struct WhatIf {
@@ -48,6 +50,8 @@ pub struct WhatIf {
     is_changed: bool,
     /// The last experiment that could be read, with its results so far.
     played: Option<OpenExperiment>,
+    /// The latest experiments that were played to their end, so that a lecturer can return to a chart without waiting.
+    finished: Vec<OpenExperiment>,
     /// What is wrong with the text, or what has failed.
     problems: Vec<String>,
     /// How many texts had errors. A field that shows such a text is made again when this number changes.
@@ -236,7 +240,10 @@ impl WhatIf {
     fn begin_another(&mut self, source: Option<u64>) {
         self.source = source;
         self.pane = Pane::Sentences;
-        self.played = None;
+        if let Some(played) = self.played.take().filter(|played| played.results.is_complete()) {
+            self.finished.insert(0, played);
+            self.finished.truncate(FINISHED_MAX);
+        }
         self.restored.quantity = None;
         self.of_log = None;
         self.is_changed = false;
@@ -288,8 +295,14 @@ impl WhatIf {
     fn play(&mut self, form: Form, page: &mut Page) {
         self.texts.respell(&form.text);
         self.put(form.text.clone(), page);
-        self.start(Ask::Play { text: form.text.clone(), shard: Shard::WHOLE }, page);
+        let earlier = self.finished.extract_if(.., |earlier| *earlier.form == form).next();
         let mut played = OpenExperiment::new(Rc::new(form), self.played.as_ref(), self.refused_texts);
+        if let Some(earlier) = earlier {
+            played.results = earlier.results;
+            played.measure(played.chart.quantity);
+        } else {
+            self.start(Ask::Play { text: played.form.text.clone(), shard: Shard::WHOLE }, page);
+        }
         if let Some(quantity) = self.restored.quantity.take() {
             played.measure(quantity);
         }
