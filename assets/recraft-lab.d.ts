@@ -292,6 +292,8 @@ export interface Result {
   completed: boolean;
   /** From 0 to 1. */
   score: number;
+  /** For each question with choices, whether its first answer was right. `null` while it has none. */
+  answers: (boolean | null)[];
 }
 
 declare global {

@@ -15,6 +15,7 @@ mod frame;
 mod glossary;
 mod grading;
 mod header;
+mod homework;
 mod input;
 mod keys;
 mod language;
@@ -148,7 +149,7 @@ impl Component for App {
         let must_ask = !matches!(msg, Msg::Frame(_)) && self.page.embedded.is_none();
         if must_ask && self.student.as_ref().is_some_and(Student::has_left) {
             self.student = None;
-            browser::reload();
+            self.begin_for_next_student();
         }
         if self.student.is_none() {
             return false;
@@ -301,8 +302,8 @@ impl App {
             Msg::WhatIf(msg) => self.what_if.update(msg, page),
             Msg::OpenScenario(name) => self.open_scenario(&name),
             Msg::Editor(msg) => self.editor.update(msg, page),
-            Msg::HandIn(msg) => self.hand_in.update(msg, page),
-            Msg::Marks(msg) => self.marks.update(msg, page, &self.practice),
+            Msg::HandIn(msg) => self.update_hand_in(msg),
+            Msg::Marks(msg) => self.marks.update(msg, page),
             Msg::Harm(sent) => self.you.hear_worker(*sent, page),
             Msg::Teachers(msg) => self.teachers.update(msg, page),
             Msg::Lessons(msg) => self.update_lessons(msg),

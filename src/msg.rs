@@ -17,8 +17,8 @@ use crate::work::Sent;
 
 pub use crate::activity::StartAt;
 pub use features::{
-    DiagramMsg, EditorMsg, EndingMsg, ExplorerMsg, HandInMsg, LectureMsg, LessonsMsg, Linked, LogMsg,
-    MarksMsg, OutageMsg, Pane, PresentationMsg, RulebookMsg, RulesMsg, RunOfCase, SharingMsg, Sheet,
+    DiagramMsg, EditorMsg, EndingMsg, ExplorerMsg, HandInMsg, HomeworkMsg, LectureMsg, LessonsMsg, Linked,
+    LogMsg, MarksMsg, OutageMsg, Pane, PresentationMsg, RulebookMsg, RulesMsg, RunOfCase, SharingMsg, Sheet,
     StageMsg, StartLogsMsg, TeachersMsg, TimelineMsg, UpdateMsg, Waits, WhatIfMsg,
 };
 pub use lanes::{LaneItem, LanesMsg};

@@ -14,9 +14,11 @@ pub mod opening;
 mod panes;
 pub mod places;
 pub mod public_url;
+pub mod standing;
 mod watched;
 
 use recraft_lesson::Layout;
+use recraft_scenario::practice::quiz;
 use recraft_session::{Action, LessonStep, Session, Travel};
 use recraft_worker::{Flaw, Request};
 use yew::prelude::*;
@@ -192,6 +194,19 @@ impl Page {
         } else {
             self.complain(text);
         }
+    }
+
+    /// The name in hand-ins of what is on the stage. `None` if it has neither a task nor questions that count.
+    pub fn name_in_hand_ins(&self) -> Option<String> {
+        if !self.activities.counts() {
+            return None;
+        }
+        if let Some(question) = self.activity().question() {
+            return question.in_quiz.map(|_| format!("{}{}", quiz::NAME, question.link));
+        }
+        let has_work = self.session.has_task()
+            || self.session.lesson().is_some_and(|card| card.questions() > 0 || card.task.is_some());
+        if has_work { self.activity().counts_as(&self.session) } else { None }
     }
 
     /// Gives a job to a worker, in place of the `current` one. `message` wraps each response.

@@ -31,7 +31,7 @@ use recraft_protocol::edition::Edition;
 use recraft_scenario::chapters::{ChapterWork, teaching_step};
 use recraft_scenario::rulebook::LineRun;
 use recraft_session::{LessonCard, RulebookPage, Session};
-use recraft_share::hand_in::Practised;
+use recraft_share::hand_in::{Answer, Practised};
 use recraft_worker::PlayedScenario;
 
 use crate::log_session::LogSession;
@@ -115,6 +115,16 @@ impl Question {
     pub fn answered(&self, chosen: Option<usize>, edition: Edition) -> Practised {
         let Self { template, seed, fingerprint, .. } = self.clone();
         Practised { template, seed, edition, fingerprint, answer: chosen.map(|place| place as u32) }
+    }
+}
+
+/// A choice in the lesson on the stage, as a hand-in has it.
+pub fn answer_of(chosen: Option<usize>, session: &Session) -> Answer {
+    let edition = session.edition();
+    match chosen.map(|place| place as u32) {
+        None => Answer::Nothing,
+        Some(choice) if session.you().is_some() => Answer::Decided { seed: session.seed(), choice, edition },
+        Some(choice) => Answer::Choice { choice, edition },
     }
 }
 

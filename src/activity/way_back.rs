@@ -125,14 +125,6 @@ impl Activities {
         self.kept.iter().rfind(|kept| kept.run.has_task())
     }
 
-    /// The teacher's quiz that has left the stage last, unless such a quiz is on the stage.
-    pub fn latest_teachers_quiz(&self) -> Option<&Kept> {
-        if self.now.activity.is_teachers_quiz() {
-            return None;
-        }
-        self.kept.iter().rfind(|kept| kept.visit.activity.is_teachers_quiz())
-    }
-
     /// All runs that the user would miss. The one that has left the stage last is the first.
     pub fn runs(&self) -> impl Iterator<Item = &Kept> {
         self.kept.iter().rev().filter(|kept| kept.has_work && self.setting == Setting::Page)

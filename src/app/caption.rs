@@ -120,7 +120,8 @@ impl App {
             fragment().child(addition.buttons).child(self.course.rule_button(card, &self.page)).into();
         // Practice has no end, so each answer offers the way back to the path.
         if self.practice.is_of_chapter(activity) && !card.asks() {
-            let onward = map::continue_button(&self.course, &self.page).id("leave-practice");
+            let onward =
+                map::continue_button(&self.course, self.hand_in.works(), &self.page).id("leave-practice");
             addition.buttons = fragment().child(addition.buttons).child(onward).into();
         }
         addition

@@ -69,9 +69,17 @@ impl App {
         if !counts {
             return;
         }
+        let before =
+            matches!(event, Event::Answered { .. } | Event::Solved).then(|| self.hand_in.works().to_vec());
         self.hand_in.hear(event, page);
         if let Some(quiz) = self.practice.hear(event, page, self.hand_in.works()) {
             self.hand_in.keep(quiz.clone());
+        }
+        if let Some(before) = before {
+            self.note_new_work(&before);
+        }
+        if event == Event::Opened {
+            self.hear_opened_as_homework();
         }
     }
 
@@ -97,7 +105,7 @@ impl App {
                 if self.page.embedded.is_none() {
                     sandbox::return_to_sandbox(false);
                 }
-                self.course.open_map();
+                self.course.open_map(self.hand_in.works());
             }
             Dialog::Search => {
                 self.page.fetch_library();
@@ -109,7 +117,7 @@ impl App {
             }
             Dialog::Marks => {
                 self.page.fetch_library();
-                self.marks.open(&self.page, &self.practice);
+                self.marks.open(&self.page);
             }
             Dialog::Teach => self.teachers.open(&self.page),
             Dialog::Lecture => {
@@ -132,8 +140,7 @@ impl App {
         self.lectures.refresh(&mut self.page);
         self.practice.refresh(self.hand_in.works(), &self.page.library);
         if self.page.places.dialog == Some(Dialog::HandIn) {
-            let homework = self.course.homework.with(self.page.activity());
-            self.hand_in.prepare(&mut self.page, self.practice.work(), homework);
+            self.prepare_hand_in();
         }
     }
 

@@ -6,8 +6,8 @@ use recraft_session::{Grading, LessonCard, QuestionStatus, ReaderState};
 use recraft_share::hand_in::Answer;
 
 use super::App;
+use crate::activity::answer_of;
 use crate::features::tasks::answer_notes::missing_answers;
-use crate::features::tasks::work::answer_of;
 
 impl App {
     /// Tells the session where its run must wait for input from this source.
@@ -26,10 +26,7 @@ impl App {
             return Grading::Suspended;
         }
         for question in self.page.session.questions() {
-            // A learning platform scores each visit to a lesson by itself. A chapter has the same marks everywhere.
-            let is_new_visit = self.course.is_assigned && !self.course.is_set_chapter(&self.page);
-            let counts = is_new_visit || self.stored_answer(question).is_none();
-            if question.needs_choice && counts {
+            if question.needs_choice && self.stored_answer(question).is_none() {
                 return Grading::WaitsAt(question.beat);
             }
         }

@@ -298,8 +298,7 @@ impl App {
             tabs: self.header_tabs(),
             current: self.shows_own_run().then_some(HeaderTab::Sandbox),
             has_share_icon: page.has_run() && !page.is_first_screen() && !page.is_sandbox(),
-            hands_in: self.course.homework.with(page.activity()).is_some()
-                || (self.hand_in.is_requested() && self.hand_in.has_work_on_stage(page)),
+            hands_in: self.offers_hand_in(),
             log: !self.page.has_run(),
             story: self.guide().is_story(),
             is_harm_told: self.guide().is_story() && self.course.follows_path(self.page.activity()),

@@ -49,6 +49,10 @@ impl App {
                 }
                 self.course.show_epilogue(&mut self.page);
             }
+            LessonsMsg::Homework(name, msg) => self.update_homework(&name, msg),
+            LessonsMsg::Continue if let Some(quiz) = self.course.next_quiz(works) => {
+                self.carry_out_or_wait(LessonsMsg::DoWork(quiz));
+            }
             LessonsMsg::Continue if let Some(stop) = self.course.next_stop() => {
                 self.carry_out_or_wait(LessonsMsg::Begin(stop.into()));
             }
@@ -114,6 +118,7 @@ impl App {
     fn receive_library(&mut self, file: Option<&str>) {
         self.page.library.receive(file);
         self.lectures.refresh(&mut self.page);
+        self.marks.hear_library(&self.page);
         let Some(waiting) = self.waits_for_library.take() else { return };
         if file.is_some() {
             self.carry_out_or_wait(waiting);

@@ -168,14 +168,13 @@ impl App {
     fn dialogs(&self) -> impl Iterator<Item = Dialog> {
         // A log has its own link.
         let has_run = self.page.has_run();
-        let has_quiz = self.practice.work().is_some() && self.page.activities.counts();
         let dialogs = [
             (Dialog::Trace, true),
             (Dialog::Writing, true),
             (Dialog::Share, has_run),
             (Dialog::Code, has_run && is_lab_public()),
             (Dialog::Worksheet, has_run),
-            (Dialog::HandIn, has_quiz || self.hand_in.has_work_on_stage(&self.page)),
+            (Dialog::HandIn, self.can_hand_in()),
             (Dialog::Marks, true),
         ];
         dialogs.into_iter().filter(|(_, works)| *works).map(|(dialog, _)| dialog)

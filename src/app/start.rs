@@ -19,7 +19,6 @@ use crate::app::embedding::Embedding;
 use crate::browser::{self, Listener, Stopwatch, on_key};
 use crate::features::lecture::origin::SlideUrl;
 use crate::features::lessons::Course;
-use crate::features::lessons::homework::Homework;
 use crate::features::log_reader::LogReader;
 use crate::features::practice::Practice;
 use crate::features::rules::RuleEditor;
@@ -116,9 +115,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         page,
     };
     app.course.is_assigned = app.page.embedded.is_some() || (browser::is_framed() && !is_plain);
-    if app.page.embedded.is_none() {
-        app.course.homework = Homework { chapters: start.chapters, asks_for_hand_in: start.asks.is_some() };
-    }
+    app.begin_homework(&start, stored.is_some());
     match stored {
         Some(visit) => app.restore(visit),
         None if is_plain && let Some(place) = browser::take_place_of_film() => app.continue_film(place),
@@ -268,11 +265,10 @@ impl App {
             self.refresh();
             return;
         }
-        if let Some(chapters) = self.course.homework.chapters
+        if let Some(chapters) = self.course.homework.chapters_of_url
             && only_sets_homework(start)
-            && let Some(work) = self.course.open_homework(self.hand_in.works()).or(chapters.works().last())
         {
-            self.carry_out_or_wait(LessonsMsg::DoWork(work));
+            self.continue_chapters(chapters);
             self.refresh();
             return;
         }

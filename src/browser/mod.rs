@@ -67,8 +67,6 @@ pub use message::{FIELDS, Field, Fields, TEXT_MAX, TRACE_MAX, VERSION, Value, is
 pub use picture::{Recorded, VideoRecorder, save_png};
 pub use pointer::{pin, pressed, pressed_beside, wheel};
 pub use pointer_activity::watch_pointer_activity;
-pub use result::tell_result;
-pub use save::save;
 pub use sections::{SectionKeeper, show_section};
 pub use serve::serve_page;
 pub use stage::Stage;
@@ -91,6 +89,8 @@ pub use {
     media::Media,
     pointer::click_count,
     random::fresh_seed,
+    result::tell_result,
+    save::save,
     sections::prevent_default,
     update::prepare_update,
     words::reload,
@@ -101,7 +101,7 @@ pub use {
 pub use simulated::{
     FrameLoop, MarkdownParser, Media, Timeout, Worker, click_count, entry, fetch, fresh_seed, is_embedded,
     now_ms, opened_at_us, pack, place, prepare_update, prevent_default, push_entry, query, reload,
-    replace_entry, value_of,
+    replace_entry, save, tell_result, value_of,
 };
 
 /// The page's window. Native tests have none, so most adapters do nothing there.

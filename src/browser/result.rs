@@ -5,7 +5,7 @@
 //!
 //! ```js
 //! addEventListener("recraft-result", ({ detail }) => {
-//!   // { kind: "lesson", name: "02-leader-election", title: "Electing a leader", completed: true, score: 0.75 }
+//!   // { kind: "lesson", name: "02-leader-election", title: "Electing a leader", completed: false, score: 0.25, answers: [true, false, null, null] }
 //! });
 //! ```
 //!
@@ -15,11 +15,12 @@
 //! | `name` | the name in the course, or an empty string if it does not belong to the course |
 //! | `title` | its title, in the language of the page |
 //! | `completed` | whether the reader has reached the end of the lesson, or the goal of the task |
-//! | `score` | from 0 to 1. In a lesson, it is the share of the questions that the reader has answered correctly. A lesson without questions has the score 1 at its end. The score of a task is 1 when the goal is reached, and 0 before |
+//! | `score` | from 0 to 1. In a lesson, it is the share of the questions whose first answer was right. A lesson without questions has the score 1 at its end. The score of a task is 1 when the goal is reached, and 0 before |
+//! | `answers` | for each question with choices, whether its first answer was right, or `null` while it has none |
 //!
 //! The event comes when a lesson or task opens, and after each change of these fields. It comes first when the
-//! page has started, so the script must listen from the beginning. It has to keep the best result itself:
-//! a reader who starts again begins with 0.
+//! page has started, so the script must listen from the beginning. The browser remembers the first answers, but
+//! a reader can begin again in another one. So the script has to keep them itself.
 
 use web_sys::{CustomEvent, CustomEventInit};
 

@@ -15,7 +15,7 @@ use recraft_worker::Program;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Event, MouseEvent};
 
-use super::{Way, WorkFailure};
+use super::{Value, Way, WorkFailure};
 
 #[derive(Default)]
 pub struct Browser {
@@ -38,6 +38,10 @@ pub struct Browser {
     pub opened_at_us: u64,
     /// The text of the field into which a test has typed last.
     pub typed: String,
+    /// The text of the file that was saved last.
+    pub saved: String,
+    /// What the script of a learning platform has heard.
+    pub results: Vec<Value>,
     /// The responses of the network and of workers that have not arrived yet.
     pub responses: Vec<Box<dyn FnOnce()>>,
 }
@@ -135,6 +139,15 @@ pub const fn prevent_default(_: &Event) {}
 
 pub fn value_of(_: &Event) -> String {
     BROWSER.with_borrow(|browser| browser.typed.clone())
+}
+
+pub fn save(_name: &str, _kind: &str, text: &str) -> bool {
+    BROWSER.with_borrow_mut(|browser| text.clone_into(&mut browser.saved));
+    true
+}
+
+pub fn tell_result(detail: &Value) {
+    BROWSER.with_borrow_mut(|browser| browser.results.push(detail.clone()));
 }
 
 fn respond_later(response: impl FnOnce() + 'static) {

@@ -17,7 +17,7 @@ pub const BEGINS_IN_SANDBOX: LastWins = LastWins("recraft-sandbox");
 /// The stop of the course that the reader has read last.
 pub const LATEST_STOP: LastWins = LastWins("recraft-lessons-latest");
 /// The page of a SCORM module writes it: the student's number, a new line, and the name.
-pub const STUDENT_OF_PLATFORM: LastWins = LastWins("recraft-student");
+pub const STUDENT_OF_PLATFORM: OfTab = OfTab::named("recraft-student");
 /// It changes when the next student begins. The tab notes for whom it has its things.
 pub(super) const STUDENT_MARK: LastWins = LastWins("recraft-next-student");
 pub(super) const STUDENT_MARK_OF_TAB: OfTab = OfTab::named("recraft-next-student");
@@ -34,7 +34,9 @@ pub const GAMES: MergedKey = MergedKey("recraft-games");
 pub const BOXES: MergedKey = MergedKey("recraft-practice");
 /// How the reader has won the last challenge of each chapter. The latest win counts.
 pub const WINS: MergedKey = MergedKey("recraft-wins");
-pub(super) const MERGED_OF_STUDENT: [MergedKey; 5] = [WORK, PROGRESS, GAMES, BOXES, WINS];
+/// What the links of teachers have asked for, and whether it has been handed in.
+pub const ASSIGNMENTS: MergedKey = MergedKey("recraft-assignments");
+pub(super) const MERGED_OF_STUDENT: [MergedKey; 6] = [WORK, PROGRESS, GAMES, BOXES, WINS, ASSIGNMENTS];
 
 /// The user's own lectures. They stay when the next student begins.
 pub const LECTURES: MergedKey = MergedKey("recraft-lectures");
@@ -75,6 +77,8 @@ pub fn visits(key: &str) -> OfTab {
     OfTab(key.to_owned().into())
 }
 
+/// The homework that the student has opened last.
+pub const ASSIGNMENT: BesideVisits = BesideVisits("assignment");
 /// The lessons that the questions of practice are about.
 pub const PRACTISED_LESSONS: BesideVisits = BesideVisits("practised-lessons");
 /// The number of the visit that shows the epilogue of its chapter.

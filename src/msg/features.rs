@@ -67,6 +67,8 @@ pub enum LessonsMsg {
     Practise(Option<String>),
     /// Show what a student has handed in. The text contains the code.
     ShowWork(String),
+    /// Something about the homework with this name.
+    Homework(String, HomeworkMsg),
     /// Present the lecture of the lab with this name, from the slide at this index.
     Lecture {
         name: String,
@@ -288,7 +290,19 @@ pub enum HandInMsg {
     Afresh,
     /// Whether the code contains the work of all lessons and tasks.
     Everything(bool),
+    /// Whether the code has the work on the stage instead of the homework.
+    Instead(bool),
+    /// The student has copied the code or its link.
+    Copied,
     Save,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HomeworkMsg {
+    Open,
+    HandIn,
+    /// Learn no longer shows it. Its answers stay.
+    Remove,
 }
 
 #[derive(Clone, Debug)]
@@ -297,6 +311,9 @@ pub enum MarksMsg {
     Unpacking,
     /// What is in them, or why they cannot be read.
     Unpacked(Result<Vec<recraft_worker::Piece>, String>),
+    /// A text in the field for codes, or a student's link.
+    Paste(String),
+    RemoveAll,
     /// What is in the file of the class list.
     Class(Result<Vec<recraft_worker::Piece>, String>),
     /// The reading of the class list at this place has the right letters.
@@ -307,7 +324,8 @@ pub enum MarksMsg {
     Count(usize),
     /// The teacher decides an unclear case, or takes this decision back.
     Choose {
-        case: usize,
+        /// The text that describes it.
+        case: String,
         choice: u32,
     },
     /// The column of the class list that gets the points.
@@ -317,8 +335,8 @@ pub enum MarksMsg {
         step: usize,
         percent: Option<u32>,
     },
-    /// What a solved task and a right answer are worth.
-    Points(u32),
+    /// What the teacher has typed as the worth of a solved task and a right answer.
+    Points(String),
     /// The worker has finished.
     Marked(Box<Sent>),
     Stop,
@@ -329,7 +347,7 @@ pub enum MarksMsg {
 pub enum TeachersMsg {
     /// What the students get: the value of an option in the list.
     Work(String),
-    /// What a hand-in asks for: `number`, `mail`, or nothing.
+    /// What a hand-in asks for: `number`, `mail` or `name`.
     Ask(String),
     Questions(u32),
     Variants(u32),

@@ -18,7 +18,9 @@ use super::Page;
 /// How the entry of Learn, Examples or Teach ends. Before this, it names the visit behind that page.
 const COVERED: &str = " map";
 /// The options of an address that stay when another activity opens.
-const LASTING: [&str; 4] = ["lang=", "theme=", "ask=", "chapters="];
+const LASTING: [&str; 3] = ["lang=", "theme=", "chapters="];
+/// It makes homework of the chapters in the address, or else of its activity. So it stays only with them.
+const ASK: &str = "ask=";
 
 pub struct BrowserTab {
     key: String,
@@ -44,7 +46,7 @@ impl SlideEntry {
     /// Its URL with the lasting options of the present one.
     fn full_url(&self) -> String {
         let before = browser::place();
-        query(options(&self.url).chain(lasting_options(&before))) + fragment(&self.url)
+        query(options(&self.url).chain(lasting_options(&before, false))) + fragment(&self.url)
     }
 
     fn is_current(&self) -> bool {
@@ -256,7 +258,7 @@ impl Page {
 
     /// The activity has changed, but the user has not gone anywhere.
     pub(super) fn rename_address(&mut self) {
-        self.activities.set_address(address_of(self.activity(), &browser::place()));
+        self.activities.set_address(address_of(self.activity(), &browser::place(), true));
         self.enter_address(true);
     }
 
@@ -270,7 +272,7 @@ impl Page {
         let address = match &visit.address {
             Some(address) if !names_lecture(address) => address.clone(),
             None if before.is_none() && names(&place, &visit.activity) && !names_lecture(&place) => place,
-            _ => address_of(&visit.activity, &place),
+            _ => address_of(&visit.activity, &place, before.is_none() && self.activities.counts()),
         };
         let entry = format!("{} {}", tab.key, visit.number);
         let url = match &tab.slide {
@@ -324,8 +326,12 @@ fn fragment(place: &str) -> &str {
     place.find('#').map_or("", |from| &place[from..])
 }
 
-fn lasting_options(place: &str) -> impl Iterator<Item = &str> {
-    options(place).filter(|option| LASTING.iter().any(|name| option.starts_with(name)))
+/// `is_same` says whether the activity of the address stays, too.
+fn lasting_options(place: &str, is_same: bool) -> impl Iterator<Item = &str> {
+    let keeps_ask = is_same || options(place).any(|option| option.starts_with("chapters="));
+    options(place).filter(move |option| {
+        LASTING.iter().any(|name| option.starts_with(name)) || (keeps_ask && option.starts_with(ASK))
+    })
 }
 
 /// Whether a URL opens a lecture. A visit must not keep such a URL, or Back and a reload would not lead to the visit.
@@ -346,10 +352,11 @@ fn names(place: &str, activity: &Activity) -> bool {
     }
 }
 
-/// The address of an activity that is opened at the address `before`.
-fn address_of(activity: &Activity, before: &str) -> String {
+/// The address of an activity that is opened at the address `before`. `is_asked_for` says whether that address has opened it.
+fn address_of(activity: &Activity, before: &str, is_asked_for: bool) -> String {
     let own = activity.option();
-    query(own.as_deref().into_iter().chain(lasting_options(before)))
+    let is_same = is_asked_for || (own.is_some() && names(before, activity));
+    query(own.as_deref().into_iter().chain(lasting_options(before, is_same)))
 }
 
 #[cfg(test)]
@@ -359,9 +366,12 @@ mod tests {
     #[test]
     fn an_address_never_names_the_activity_before() {
         let before = "?lesson=02-a&lang=es&seed=4&ask=number#r=AQ";
-        assert_eq!(address_of(&Activity::Course("03-b".into()), before), "?lesson=03-b&lang=es&ask=number");
-        assert_eq!(address_of(&Activity::Example, before), "?lang=es&ask=number");
-        assert_eq!(address_of(&Activity::Free, "?lesson=02-a"), "");
+        let of_lesson = |name: &str, before| address_of(&Activity::Course(name.into()), before, false);
+        assert_eq!(of_lesson("03-b", before), "?lesson=03-b&lang=es");
+        assert_eq!(of_lesson("02-a", before), "?lesson=02-a&lang=es&ask=number");
+        assert_eq!(of_lesson("03-b", "?chapters=1&ask=mail"), "?lesson=03-b&chapters=1&ask=mail");
+        assert_eq!(address_of(&Activity::Example, before, false), "?lang=es");
+        assert_eq!(address_of(&Activity::Free, "?lesson=02-a", false), "");
         assert_eq!(without(before, "lang="), "?lesson=02-a&seed=4&ask=number#r=AQ");
         assert!(
             names(before, &Activity::Course("02-a".into())) && !names(before, &Activity::Course("02".into()))

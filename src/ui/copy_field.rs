@@ -17,6 +17,8 @@ pub struct Props {
     pub is_primary: bool,
     /// What to do with the copied text, if this is not obvious.
     pub next: Option<&'static str>,
+    /// Hears each press of the button.
+    pub on_copy: Option<Callback<()>>,
 }
 
 #[component]
@@ -35,7 +37,11 @@ pub fn CopyField(props: &Props) -> Html {
         let id = props.id;
         let text = props.text.clone();
         let latest = latest.clone();
+        let on_copy = props.on_copy.clone();
         move |_: MouseEvent| {
+            if let Some(on_copy) = &on_copy {
+                on_copy.emit(());
+            }
             let text = text.clone();
             let latest = latest.clone();
             copy_from(id, move |copied| latest.set(Some((text, copied))));

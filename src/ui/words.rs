@@ -1,6 +1,5 @@
 //! Short texts that only the page needs. The texts about the protocol are in `recraft_explain::words`.
 
-use recraft_i18n::wide::is_wide_letter;
 use recraft_i18n::{NodeNames, decimal_mark};
 use recraft_session::Selection;
 
@@ -21,8 +20,8 @@ pub fn milliseconds(us: u64) -> String {
 pub fn file_part(title: &str) -> String {
     let mut name = String::new();
     for letter in title.chars() {
-        if letter.is_ascii_alphanumeric() || is_wide_letter(letter) {
-            name.push(letter.to_ascii_lowercase());
+        if letter.is_alphanumeric() {
+            name.extend(letter.to_lowercase());
         } else if !name.ends_with('-') && !name.is_empty() {
             name.push('-');
         }
@@ -57,7 +56,8 @@ mod tests {
     #[test]
     fn file_names_contain_only_plain_characters() {
         assert_eq!(file_part("Figure 8 of the Raft paper"), "figure-8-of-the-raft-paper");
-        assert_eq!(file_part("../<b>É</b>"), "b-b");
+        assert_eq!(file_part("../<b>É</b>"), "b-é-b");
+        assert_eq!(file_part("Zoë"), "zoë");
         assert_eq!(file_part("选举：图 8"), "选举-图-8");
     }
 }

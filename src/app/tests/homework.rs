@@ -3,32 +3,32 @@
 use recraft_scenario::chapters::{ChapterWork, Chapters};
 use recraft_scenario::library::{Entry, course};
 use recraft_session::{Action, LessonStep, ReaderState};
-use recraft_share::hand_in::{Answer, Work, read};
+use recraft_share::hand_in::{Answer, MARK, Work, read};
 use recraft_worker::Piece;
 
 use super::lab::Lab;
 use crate::browser;
 use crate::features::tasks::work::Works;
 use crate::keep::Merged;
-use crate::msg::{Dialog, HandInMsg, MarksMsg, Msg};
+use crate::msg::{Chapter, Dialog, HandInMsg, MarksMsg, Msg, TeachersMsg};
 use crate::page::library::scenarios;
 
 /// One hand-in for each chapter, from a page that named chapters by their titles. They are in English, Spanish and Chinese.
 const EARLIER_HAND_INS: &str = include_str!("../../../crates/apps/cli/tests/chapter-hand-ins.txt");
 
-fn on_stage(lab: &Lab) -> String {
+pub(super) fn on_stage(lab: &Lab) -> String {
     lab.app.page.activity().chapter_work().map_or_default(ChapterWork::name)
 }
 
 /// Chooses an answer to the open question.
-fn answer(lab: &mut Lab, is_right: bool) {
+pub(super) fn answer(lab: &mut Lab, is_right: bool) {
     let card = lab.session().lesson().unwrap();
     let choice = (0..).find(|&choice| card.lesson.script.is_right(card.place, choice) == is_right).unwrap();
     lab.run(&format!("#choice-{choice}"));
 }
 
 /// Follows the main button until `is_there`, and answers each question on the way.
-fn follow(lab: &mut Lab, is_right: bool, is_there: impl Fn(&Lab) -> bool) {
+pub(super) fn follow(lab: &mut Lab, is_right: bool, is_there: impl Fn(&Lab) -> bool) {
     for _ in 0..400 {
         if is_there(lab) {
             return;
@@ -49,25 +49,30 @@ fn hands_in(lab: &Lab) -> bool {
 }
 
 /// The code in the open dialog. Empty if it offers none.
-fn code(lab: &mut Lab, name: &str) -> String {
+pub(super) fn code(lab: &mut Lab, name: &str) -> String {
     lab.send(Msg::HandIn(HandInMsg::Name(name.into())));
     lab.send(Msg::HandIn(HandInMsg::Id(name.into())));
     lab.app.hand_in.code().to_owned()
 }
 
 /// A teacher's page with the marks for these codes.
-fn marks(codes: &[&str]) -> Lab {
+pub(super) fn marks(codes: &[&str]) -> Lab {
     let mut teacher = Lab::open("?preset=three");
+    add_files(&mut teacher, codes);
+    teacher
+}
+
+/// Each file is named after the beginning of its code.
+pub(super) fn add_files(teacher: &mut Lab, codes: &[&str]) {
     teacher.send(Msg::Marks(MarksMsg::Unpacking));
     teacher.wait();
-    let piece = |(text, nth): (&&str, u32)| Piece::Text {
-        place: format!("{nth}.txt"),
+    let piece = |text: &&str| Piece::Text {
+        place: format!("{}.txt", &text[MARK.len()..][..8]),
         sender: String::new(),
         text: (*text).to_owned(),
     };
-    teacher.send(Msg::Marks(MarksMsg::Unpacked(Ok(codes.iter().zip(1..).map(piece).collect()))));
+    teacher.send(Msg::Marks(MarksMsg::Unpacked(Ok(codes.iter().map(piece).collect()))));
     teacher.wait();
-    teacher
 }
 
 #[test]
@@ -97,6 +102,7 @@ fn a_link_with_chapters_leads_to_a_marked_class_list() {
         assert_eq!(of_ada.matches("Quiz for chapter").count(), 3, "{table}");
         assert!(!of_ada.contains("0 of"), "{table}");
         assert_eq!(of_ben.matches("0 of").count(), 5, "{table}");
+        assert!(of_ada.contains(&format!("{0} / {0}", points.iter().sum::<u32>() + 9)), "{table}");
         assert_eq!(teacher.text("marks-hardest").matches("1 of 2 wrong in “Quiz for chapter").count(), 3);
     }
 }
@@ -200,12 +206,122 @@ fn learn_leads_back_to_a_quiz_that_a_teacher_has_set() {
         let mut lab = Lab::open(&format!("?practice={questions}"));
         follow(&mut lab, true, |lab| lab.app.page.activity().question().unwrap().in_quiz == Some(1));
         let question = lab.app.page.activity().question().cloned();
-        lab.run(&format!("{away} #lessons-button #quiz-return"));
+        lab.run(&format!("{away} #lessons-button #homework-0"));
         assert_eq!(lab.app.page.activity().question().cloned(), question, "{away}");
         follow(&mut lab, true, |lab| lab.app.practice.work().unwrap().practised.len() == 2);
-        lab.run("#lessons-button");
-        assert!(!lab.has("quiz-return"), "{away}");
     }
+}
+
+/// The names of the works in the code of the open dialog.
+fn handed_in(lab: &mut Lab) -> Vec<String> {
+    read(&code(lab, "Ada")).remove(0).unwrap().works.into_iter().map(|work| work.of).collect()
+}
+
+const FOURTH: [&str; 2] = ["chapter-4", "practice-chapter-4"];
+
+#[test]
+fn hand_in_gives_the_homework_until_the_student_chooses_something_else() {
+    let mut lab = Lab::open("?chapters=4&ask=number");
+    follow(&mut lab, true, hands_in);
+    lab.run("Escape #lessons-button #continue");
+    assert_eq!(on_stage(&lab), "chapter-5");
+    lab.run("#header-hand-in");
+    assert_eq!(handed_in(&mut lab), FOURTH);
+    lab.run("#hand-in-instead");
+    assert_eq!(handed_in(&mut lab), ["chapter-5", "practice-chapter-5"]);
+    lab.run("#hand-in-save Escape #header-hand-in");
+    assert_eq!(handed_in(&mut lab), FOURTH);
+
+    let mut next_day = Lab::in_tab(1, "?preset=three");
+    next_day.run("#lessons-button");
+    assert!(next_day.text("homework").contains("Chapter 4"));
+    next_day.run("#homework-hand-in-0");
+    assert!(next_day.has("hand-in-id"));
+    next_day.run("#hand-in-save Escape");
+    assert!(!next_day.has("homework"));
+    let mut later = Lab::in_tab(2, "?preset=three");
+    later.open_dialog(Dialog::HandIn);
+    assert_eq!(handed_in(&mut later), FOURTH);
+}
+
+#[test]
+fn each_tab_hands_in_the_homework_of_its_link() {
+    let mut first = Lab::open("?lesson=02-leader-election&ask=mail");
+    first.run("#lessons-button #lesson-chapter-1");
+    assert_eq!(browser::place(), "?scenario=chapter-1", "this URL is no link to other homework");
+    first.run("reload #header-hand-in");
+    assert_eq!(handed_in(&mut first), ["02-leader-election"]);
+    assert!(first.has("hand-in-id") && first.has("hand-in-unfinished"));
+
+    let mut second = Lab::in_tab(1, "?chapters=4&ask=name");
+    second.run("#header-hand-in");
+    assert_eq!(handed_in(&mut second), FOURTH);
+    second.run("Escape #lessons-button #homework-1 #header-hand-in");
+    assert_eq!(handed_in(&mut second), ["02-leader-election"]);
+    second.run("Escape #lessons-button #homework-remove-0");
+    assert!(second.text("homework").contains("Chapter 4") && !second.has("homework-1"));
+}
+
+#[test]
+fn a_new_answer_makes_homework_due_again() {
+    let mut lab = Lab::open("?chapters=4&ask=name");
+    lab.run("#header-hand-in");
+    code(&mut lab, "Ada");
+    lab.run("#hand-in-save Escape #lessons-button");
+    assert!(!lab.has("homework"));
+    lab.run("#continue");
+    follow(&mut lab, true, |lab| !lab.app.hand_in.works().is_empty());
+    lab.run("#lessons-button");
+    assert!(lab.has("homework"));
+}
+
+#[test]
+fn the_next_student_begins_at_the_first_step_of_the_homework() {
+    let mut lab = Lab::open("?chapters=4&ask=number");
+    follow(&mut lab, true, hands_in);
+    lab.run("#hand-in-not-you #hand-in-afresh reload");
+    assert_eq!((on_stage(&lab).as_str(), lab.session().lesson().unwrap().place), ("chapter-4", 0));
+}
+
+#[test]
+fn continue_leads_to_the_quiz_of_a_finished_story() {
+    let mut lab = Lab::open("?scenario=chapter-4");
+    follow(&mut lab, true, |lab| lab.has("ending"));
+    let mut later = Lab::in_tab(1, "?preset=three");
+    later.run("#lessons-button #continue");
+    assert_eq!(on_stage(&later), "practice-chapter-4");
+    follow(&mut later, true, |lab| on_stage(lab) == "chapter-5");
+}
+
+#[test]
+fn a_finished_quiz_is_reviewed_with_its_answers() {
+    let mut lab = Lab::open("?practice=chapter-1");
+    for is_right in [true, false, true] {
+        answer(&mut lab, is_right);
+        lab.run("Enter Enter");
+    }
+    let answers = lab.app.hand_in.works().to_vec();
+    lab.run("#lessons-button #quiz-1");
+    for (number, is_right) in (1..).zip([true, false, true]) {
+        assert_eq!(lab.app.page.activity().question().unwrap().in_quiz, Some(number - 1));
+        assert!(lab.text("quiz").contains("Right answers: 2 of 3."), "{}", lab.text("quiz"));
+        lab.assert_says(if is_right { "Correct: " } else { "Your answer: " });
+        assert_eq!(lab.has("review"), !is_right);
+        lab.run("reload Enter");
+    }
+    assert!(lab.app.page.activity().question().is_none());
+    assert_eq!(lab.app.hand_in.works(), answers);
+}
+
+#[test]
+fn teach_says_why_it_has_no_link() {
+    let mut lab = Lab::open("?preset=three");
+    lab.open_dialog(Dialog::Teach);
+    for chapter in &Chapter::ALL[..3] {
+        assert!(!lab.has("teachers-no-link"));
+        lab.send(Msg::Teachers(TeachersMsg::Chapter(*chapter)));
+    }
+    assert!(lab.text("teachers-no-link").contains("Tick at least one chapter"));
 }
 
 #[test]

@@ -277,6 +277,7 @@ fn sharing(lectures: &Lectures) -> Element {
     match &lectures.link {
         Some(link @ Link::Made(text)) => {
             let copied = copy_field::Props {
+                on_copy: None,
                 id: "lecture-link",
                 label: t!("The link for your students"),
                 text: text.clone(),

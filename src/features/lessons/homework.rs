@@ -2,33 +2,16 @@
 
 use recraft_lesson::BeatText;
 use recraft_scenario::chapters::{self, ChapterWork, Chapters};
+use recraft_scenario::practice::quiz::Quiz;
 use recraft_session::input::Destination;
 use recraft_share::hand_in::{Answer, Work};
 
+use super::assignment::Assignment;
 use super::ending::Epilogue;
-use super::{Course, course};
-use crate::activity::Activity;
+use super::{Course, course, progress};
 use crate::msg::Chapter;
 use crate::page::Page;
 use crate::page::library::scenario;
-
-/// What the link of a teacher asks for.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Homework {
-    /// Without a hand-in, these are only where the reader begins.
-    pub chapters: Option<Chapters>,
-    /// Whether it asks for a hand-in. If the link names no chapters, the one on the stage is the homework.
-    pub asks_for_hand_in: bool,
-}
-
-impl Homework {
-    /// The chapters that are handed in together with this activity. `None` if it is no homework.
-    pub fn with(self, activity: &Activity) -> Option<Chapters> {
-        let chapter = activity.chapter_work()?.chapter;
-        let chapters = self.chapters.unwrap_or(Chapters::NONE.with(chapter, true));
-        if self.asks_for_hand_in && chapters.contains(chapter) { Some(chapters) } else { None }
-    }
-}
 
 /// How many questions of a story or a quiz the reader can still answer.
 pub fn open_questions(work: ChapterWork, works: &[Work]) -> usize {
@@ -65,7 +48,7 @@ pub(super) fn first_open_question(story: &str, works: &[Work]) -> Option<usize> 
 impl Course {
     /// Whether the answers to the story on the stage count: a teacher or a learning platform has asked for its chapter.
     pub fn is_set_chapter(&self, page: &Page) -> bool {
-        let is_set = self.is_assigned || self.homework.with(page.activity()).is_some();
+        let is_set = self.is_assigned || self.homework.chapters_with(page.activity()).is_some();
         is_set && page.embedded.is_none() && page.activity().chapter_work().is_some_and(|work| !work.is_quiz)
     }
 
@@ -74,9 +57,23 @@ impl Course {
         is_unread || open_questions(work, works) > 0
     }
 
-    /// The first story or quiz of the link's chapters in which something is left to do.
-    pub fn open_homework(&self, works: &[Work]) -> Option<ChapterWork> {
-        self.homework.chapters?.works().find(|work| self.is_open(*work, works))
+    /// The first story or quiz of these chapters in which something is left to do.
+    pub fn first_open(&self, chapters: Chapters, works: &[Work]) -> Option<ChapterWork> {
+        chapters.works().find(|work| self.is_open(*work, works))
+    }
+
+    /// Whether the student has come to the end of a lesson or a quiz, or solved a task.
+    pub fn has_finished(&self, assignment: &Assignment, works: &[Work]) -> bool {
+        let Some(quiz) = Quiz::named(&assignment.name) else {
+            return self.progress.is_done(&progress::key_of(&assignment.name));
+        };
+        works.iter().any(|work| work.of == assignment.name && work.practised.len() >= quiz.questions as usize)
+    }
+
+    /// The quiz of the story that the reader has just finished, until it has all its answers.
+    pub fn next_quiz(&self, works: &[Work]) -> Option<ChapterWork> {
+        let story = self.latest.filter(|story| self.progress.is_done(story))?;
+        Some(ChapterWork::quiz(ChapterWork::named(story)?.chapter)).filter(|quiz| self.is_open(*quiz, works))
     }
 
     /// Where the page at the end of a chapter leads.
@@ -94,7 +91,7 @@ impl Course {
         if page.embedded.is_some() || !page.activities.counts() {
             return None;
         }
-        if let Some(chapters) = self.homework.with(page.activity()) {
+        if let Some(chapters) = self.homework.chapters_with(page.activity()) {
             // The hand-in names what the student has left open before.
             let next = chapters.works().find(|work| *work > done && self.is_open(*work, works));
             return Some(next.map_or(Destination::HandIn, Destination::Work));
@@ -106,7 +103,7 @@ impl Course {
             return Some(Destination::Work(chapter.quiz()));
         }
         if self.is_assigned {
-            let set = self.homework.chapters.unwrap_or(Chapters::ALL);
+            let set = self.homework.chapters_of_url.unwrap_or(Chapters::ALL);
             let next = set.works().find(|work| work.chapter > done.chapter);
             return Some(next.map_or(Destination::Map, Destination::Work));
         }

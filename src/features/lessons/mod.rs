@@ -1,5 +1,6 @@
 //! The course: the reader's progress on its path, and its map. The texts are in the [library](crate::page::library).
 
+pub mod assignment;
 pub mod card;
 pub mod course;
 pub mod drawing;
@@ -11,7 +12,6 @@ pub mod onward;
 mod progress;
 mod report;
 pub mod room;
-mod standing;
 mod ways;
 mod wins;
 
@@ -31,14 +31,14 @@ use crate::msg::{Chapter, Dialog, Tab};
 use crate::page::Page;
 use crate::page::library::unknown;
 use crate::page::opening::FORWARD;
+use crate::page::standing::Standing;
 
+use assignment::Homework;
 use course::chapter_of;
 use drawing::seed_of_game;
 use ending::{Ending, Epilogue};
 use games::Games;
-use homework::Homework;
 use progress::Progress;
-use standing::Standing;
 use wins::Wins;
 
 #[derive(Default)]
@@ -91,6 +91,7 @@ impl Course {
     /// Adds what the browser has stored. Another tab can have stored more.
     pub fn read_progress(&mut self) {
         self.progress.refresh();
+        self.homework.refresh();
         self.games.refresh();
         self.wins.refresh();
         if let Some(latest) = keep::LATEST_STOP.get() {
@@ -103,9 +104,10 @@ impl Course {
     }
 
     /// The map opens at the chapter of what comes next.
-    pub fn open_map(&mut self) {
+    pub fn open_map(&mut self, works: &[Work]) {
         self.read_progress();
-        self.choose_chapter(self.next_stop().and_then(chapter_of).unwrap_or_default());
+        let next = self.next_quiz(works).map(Chapter::of).or_else(|| chapter_of(self.next_stop()?));
+        self.choose_chapter(next.unwrap_or_default());
     }
 
     fn choose_chapter(&mut self, chapter: Chapter) {

@@ -56,6 +56,11 @@ impl Merge for Progress {
     }
 }
 
+/// The name under which the progress in a lesson is stored. The title of a teacher's text can have any character.
+pub fn key_of(name: &str) -> String {
+    name.replace(['=', ';'], " ")
+}
+
 impl Progress {
     /// The progress in this lesson, if the reader has started it.
     pub fn of(&self, name: &str) -> Option<Reached> {

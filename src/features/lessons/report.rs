@@ -5,20 +5,19 @@ use recraft_lesson::{Link, Part};
 use recraft_session::LessonCard;
 use recraft_share::hand_in::Work;
 
-use super::Course;
 use super::course::{is_on_path, stop_of};
 use super::ending::Ending;
 use super::games::Game;
-use super::standing::Standing;
 use super::wins::Win;
+use super::{Course, progress};
 use crate::activity::{Activity, Asker};
-use crate::browser;
 use crate::features::introductions::STORIES;
 use crate::keep;
 use crate::msg::Tab;
 use crate::page::Page;
 use crate::page::library::Loading;
 use crate::page::opening::FORWARD;
+use crate::page::standing::Standing;
 
 impl Course {
     /// Call this after the events of the activity.
@@ -58,9 +57,10 @@ impl Course {
         self.tell_standing(match &task {
             Some(task) => Some(Standing::of_task(task, &page.session.title(), page.activity())),
             // A quiz tells its own result.
-            None if page.activity().chapter_work().is_some_and(|work| work.is_quiz) => None,
-            None if self.is_set_chapter(page) => card.as_ref().map(|card| Standing::of_chapter(card, works)),
-            None => card.as_ref().map(|card| Standing::of_lesson(card, page.activity())),
+            None if page.activity().question().is_some_and(|question| question.in_quiz.is_some()) => None,
+            None => {
+                card.as_ref().map(|card| Standing::of_lesson(card, self.is_set_chapter(page), page, works))
+            }
         });
         self.open_view_of_caption(card.as_ref(), page);
     }
@@ -95,7 +95,7 @@ impl Course {
             self.latest = stop;
             keep::LATEST_STOP.set(stop);
         }
-        self.progress.change(|progress| progress.note(&name.replace(['=', ';'], " "), place, end));
+        self.progress.change(|progress| progress.note(&progress::key_of(&name), place, end));
     }
 
     /// The first step of another game, or a few steps in a figure, do not replace the game that the reader has begun.
@@ -152,7 +152,7 @@ impl Course {
         let now = now.map(|now| now.after(self.told.as_ref()));
         if self.told != now {
             if let Some(now) = &now {
-                browser::tell_result(&now.value());
+                now.tell();
             }
             self.told = now;
         }

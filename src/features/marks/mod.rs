@@ -1,27 +1,26 @@
-//! Marks without a terminal: the teacher drops the hand-ins, and chooses the tasks, lessons and quizzes that count.
+//! Marks without a terminal: the teacher drops the hand-ins, which say what counts. If they disagree, the teacher chooses.
 //!
 //! One worker unpacks the files, and another one judges them as `recraft grade` does. Nothing leaves the browser.
 
 pub mod view;
 
-use recraft_grading::counting::{HandedIn, obvious_works};
+use recraft_grading::Points;
+use recraft_grading::counting::HandedIn;
 use recraft_i18n::punctuation::with_brackets;
 use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
+use recraft_scenario::parse;
 use recraft_scenario::practice::quiz::Quiz;
+use recraft_share::hand_in;
 use recraft_worker::{Answer, Marked, Marking, Piece, Reading, Request, Subject};
 
 use crate::activity::Handout;
 use crate::browser;
-use crate::features::practice::Practice;
 use crate::msg::{Dialog, MarksMsg, Msg, Sheet};
 use crate::page::Page;
 use crate::page::library::{Library, scenarios};
 use crate::ui::words::file_part;
 use crate::work::{Job, WorkFailure};
-
-/// A solved task can be worth so many points.
-const POINTS_MAX: u32 = 1_000;
 
 /// A task, a lesson or a quiz that can be marked.
 struct Assignment {
@@ -30,6 +29,8 @@ struct Assignment {
     title: String,
     subject: Subject,
     counts: bool,
+    /// Whether it is the teacher's own text, and not one of the lab.
+    is_own: bool,
 }
 
 impl Assignment {
@@ -62,13 +63,9 @@ impl ClassFile {
 
 #[derive(Default)]
 pub struct Marks {
-    /// What is on the stage, what the hand-ins contain, and the teacher's own files.
+    /// The teacher's own texts, and then what the hand-ins contain.
     assignments: Vec<Assignment>,
-    /// The name of what was on the stage when the dialog opened.
-    on_stage: Option<String>,
-    /// The names of what counts only because the hand-ins contain nothing else.
-    assumed: Vec<String>,
-    /// Whether the teacher has changed what counts since these hand-ins came. Then the page assumes nothing.
+    /// Whether the teacher has chosen what counts. Until then, it is what the hand-ins say was asked for.
     has_chosen: bool,
     /// Whether there are no marks because nothing counts.
     asks_what_counts: bool,
@@ -76,14 +73,19 @@ pub struct Marks {
     works: Vec<HandedIn>,
     pieces: Vec<Piece>,
     class: Option<ClassFile>,
-    /// What the teacher has chosen in each unclear case.
-    chosen: Vec<Option<u32>>,
+    /// The text of each decided case, with the teacher's choice.
+    chosen: Vec<(String, u32)>,
     column: Option<String>,
-    points: Option<u32>,
+    /// What the teacher has typed as the points for a task or an answer.
+    typed_points: Option<String>,
+    /// What is in the field for codes. A text with a code leaves it at once.
+    pasted: String,
+    /// How many texts have been pasted.
+    pastes: usize,
     /// If the column has a scale: the percentage that the teacher has typed for each word.
     thresholds: Vec<Option<u32>>,
-    /// Whether files are being unpacked.
-    unpacks: bool,
+    /// How many sets of files are being unpacked.
+    unpacking: usize,
     job: Option<Job>,
     /// While a job runs, this is the result before it.
     marked: Option<Marked>,
@@ -96,24 +98,35 @@ impl Marks {
         !self.pieces.is_empty() || self.class.is_some()
     }
 
-    pub fn update(&mut self, msg: MarksMsg, page: &mut Page, practice: &Practice) {
-        self.problem = None;
+    pub fn update(&mut self, msg: MarksMsg, page: &mut Page) {
+        // The answer of the worker must not hide why a file could not be read.
+        if !matches!(msg, MarksMsg::Marked(_)) {
+            self.problem = None;
+        }
         match msg {
             MarksMsg::Unpacking => {
-                self.pieces = Vec::new();
-                self.marked = None;
-                self.job = None;
-                self.unpacks = true;
-                self.chosen.clear();
-                self.forget_works();
+                self.unpacking += 1;
                 return page.places.open(Some(Dialog::Marks));
             }
-            MarksMsg::Unpacked(_) if !self.unpacks => return,
+            MarksMsg::Unpacked(_) if self.unpacking == 0 => return,
             MarksMsg::Unpacked(pieces) => {
-                self.unpacks = false;
-                self.problem = pieces.as_ref().err().cloned();
-                self.pieces = pieces.unwrap_or_default();
-                self.look_at_stage(page, practice);
+                self.unpacking -= 1;
+                match pieces {
+                    Ok(pieces) => self.pieces.extend(pieces),
+                    Err(why) => self.problem = Some(why),
+                }
+            }
+            MarksMsg::Paste(text) if hand_in::read(&text).is_empty() => return self.pasted = text,
+            MarksMsg::Paste(text) => {
+                self.pasted.clear();
+                self.pastes += 1;
+                let place = t!("Pasted text {number}", number = self.pastes);
+                self.pieces.push(Piece::Text { place, sender: String::new(), text });
+                page.places.open(Some(Dialog::Marks));
+            }
+            MarksMsg::RemoveAll => {
+                self.remove_hand_ins();
+                page.places.focus("marks-files");
             }
             MarksMsg::Class(pieces) => {
                 let Some(Piece::Table { place, readings }) = self.readable(pieces).pop() else { return };
@@ -134,35 +147,38 @@ impl Marks {
                 for piece in self.readable(pieces) {
                     let Piece::Text { place, text, .. } = piece else { continue };
                     let name = place.trim_end_matches(".scenario").to_owned();
-                    self.put(Assignment {
-                        title: name.clone(),
-                        name,
-                        subject: Subject::Scenario { text, edition: Edition::LATEST, earlier: Vec::new() },
-                        counts: true,
-                    });
+                    let title =
+                        parse(&text).ok().and_then(|scenario| scenario.title).unwrap_or_else(|| name.clone());
+                    if !self.has_chosen {
+                        self.count_only(&[]);
+                    }
+                    self.has_chosen = true;
+                    let subject = Subject::Scenario { text, edition: Edition::LATEST, earlier: Vec::new() };
+                    self.add_own(Assignment { name, title, subject, counts: true, is_own: true });
                 }
             }
             MarksMsg::Count(place) => {
                 let Some(one) = self.assignments.get_mut(place) else { return };
                 one.counts = !one.counts;
-                self.assumed.clear();
                 self.has_chosen = true;
             }
             MarksMsg::Choose { case, choice } => {
-                self.chosen.resize(self.chosen.len().max(case + 1), None);
-                let takes_back = self.chosen[case] == Some(choice);
-                self.chosen[case] = if takes_back { None } else { Some(choice) };
+                let takes_back = self.chosen.contains(&(case.clone(), choice));
+                self.chosen.retain(|(decided, _)| *decided != case);
+                if !takes_back {
+                    self.chosen.push((case, choice));
+                }
             }
             MarksMsg::Column(column) => self.column = Some(column),
             MarksMsg::Threshold { step, percent } => {
                 self.thresholds.resize(self.thresholds.len().max(step + 1), None);
                 self.thresholds[step] = percent;
             }
-            MarksMsg::Points(points) => self.points = Some(points.clamp(1, POINTS_MAX)),
+            MarksMsg::Points(points) => self.typed_points = Some(points),
             MarksMsg::Stop => {
                 self.job = None;
                 self.marked = None;
-                self.unpacks = false;
+                self.unpacking = 0;
                 return;
             }
             MarksMsg::Marked(sent) => {
@@ -180,54 +196,52 @@ impl Marks {
         self.mark(page);
     }
 
-    /// The dialog has opened.
-    pub fn open(&mut self, page: &Page, practice: &Practice) {
-        if self.look_at_stage(page, practice) || (self.marked.is_none() && self.job.is_none()) {
+    /// The dialog has opened. The teacher's own text on the stage becomes known, but counts only if the hand-ins name it.
+    pub fn open(&mut self, page: &Page) {
+        let own = own_text_on_stage(page)
+            .filter(|own| self.assignments.iter().all(|one| one.subject != own.subject));
+        let is_new = own.is_some();
+        if let Some(own) = own {
+            self.add_own(own);
+        }
+        if is_new || (self.marked.is_none() && self.job.is_none()) {
             self.mark(page);
         }
     }
 
-    /// What is on the stage now counts, instead of what was there before. Returns whether this is another assignment.
-    fn look_at_stage(&mut self, page: &Page, practice: &Practice) -> bool {
-        let Some(now) = on_stage(page, practice) else { return false };
-        let is_known = self.assignments.iter().any(|one| one.name == now.name && one.subject == now.subject);
-        let before = self.on_stage.replace(now.name.clone());
-        if is_known && before == self.on_stage {
-            return false;
+    /// The lessons and quizzes of the lab have loaded, so the names in the hand-ins can be known now.
+    pub fn hear_library(&mut self, page: &Page) {
+        self.mark(page);
+    }
+
+    /// Begins with another set of hand-ins. The class list and the teacher's own texts stay.
+    fn remove_hand_ins(&mut self) {
+        self.assignments.retain(|one| one.is_own);
+        self.count_only(&[]);
+        *self = Self {
+            assignments: std::mem::take(&mut self.assignments),
+            class: self.class.take(),
+            typed_points: self.typed_points.take(),
+            ..Self::default()
+        };
+    }
+
+    /// Adds a text of the teacher in place of an earlier version. It comes first, because it can have the title of a text of the lab.
+    fn add_own(&mut self, mut own: Assignment) {
+        let earlier = self
+            .assignments
+            .extract_if(.., |one| one.is_own && (one.name == own.name || one.title == own.title));
+        own.counts |= earlier.filter(|one| one.counts).count() > 0;
+        self.assignments.insert(0, own);
+    }
+
+    /// Makes the works with these names or titles count, and no others. Nothing counts if one of them is unknown.
+    fn count_only(&mut self, names: &[String]) {
+        let index_of = |name: &String| self.assignments.iter().position(|one| one.is_called(name));
+        let indexes: Vec<usize> = names.iter().map(index_of).collect::<Option<_>>().unwrap_or_default();
+        for (index, one) in self.assignments.iter_mut().enumerate() {
+            one.counts = indexes.contains(&index);
         }
-        if let Some(one) = self.assignments.iter_mut().find(|one| Some(&one.name) == before.as_ref()) {
-            one.counts = false;
-        }
-        self.put(now);
-        true
-    }
-
-    /// What was assumed for some hand-ins says nothing about others. What the teacher has chosen stays.
-    fn forget_works(&mut self) {
-        self.drop_assumption();
-        self.has_chosen = false;
-        self.asks_what_counts = false;
-        self.works.clear();
-    }
-
-    fn drop_assumption(&mut self) {
-        for name in std::mem::take(&mut self.assumed) {
-            self.set_counts(&name, false);
-        }
-    }
-
-    /// Returns whether there is an assignment with this name or title.
-    fn set_counts(&mut self, name: &str, counts: bool) -> bool {
-        let Some(one) = self.assignments.iter_mut().find(|one| one.is_called(name)) else { return false };
-        one.counts = counts;
-        true
-    }
-
-    /// Adds what the teacher has named.
-    fn put(&mut self, assignment: Assignment) {
-        self.drop_assumption();
-        self.assignments.retain(|other| other.name != assignment.name);
-        self.assignments.push(assignment);
     }
 
     /// The pieces of the files that can be read. If one cannot be read, this is the problem.
@@ -248,26 +262,29 @@ impl Marks {
             class.likely = marked.reading;
         }
         self.works.clone_from(&marked.works);
+        let before: Vec<bool> = self.assignments.iter().map(|one| one.counts).collect();
         for known in marked.works.iter().filter_map(|work| of_lab(&work.name, &page.library)) {
             if self.assignments.iter().all(|other| other.name != known.name) {
-                self.assignments.push(Assignment { counts: false, ..known });
+                self.assignments.push(known);
             }
-        }
-        if self.counted().next().is_some() {
-            self.marked = Some(marked);
-            return;
         }
         if !self.has_chosen {
-            for work in obvious_works(&marked.works) {
-                if self.set_counts(&work.name, true) {
-                    self.assumed.push(work.name.clone());
-                }
-            }
+            self.count_only(&marked.assigned);
         }
-        if self.assumed.is_empty() {
+        if self.counted().next().is_none() {
             self.asks_what_counts = true;
+        } else if self.assignments.iter().map(|one| one.counts).eq(before) {
+            self.marked = Some(marked);
         } else {
             self.mark(page);
+        }
+    }
+
+    /// What a solved task and a right answer are worth, or why the typed text does not say it.
+    fn points(&self) -> Result<Points, &'static str> {
+        match self.typed_points.as_deref().map_or(Ok(Points::whole(1)), str::parse)? {
+            Points::ZERO => Err(t!("With 0 points, nobody could get a mark. Type a larger number.")),
+            points => Ok(points),
         }
     }
 
@@ -278,9 +295,10 @@ impl Marks {
     fn mark(&mut self, page: &Page) {
         self.job = None;
         self.asks_what_counts = false;
-        if self.pieces.is_empty() {
+        let (false, Ok(points)) = (self.pieces.is_empty(), self.points()) else {
+            self.marked = None;
             return;
-        }
+        };
         let request = Request::Mark(Marking {
             subjects: self.counted().map(|one| (one.name.clone(), one.subject.clone())).collect(),
             pieces: self.pieces.clone(),
@@ -288,14 +306,15 @@ impl Marks {
             chosen: self.chosen.clone(),
             column: self.column.clone(),
             thresholds: self.thresholds.iter().flatten().copied().collect(),
-            points: self.points.unwrap_or(1),
+            titles: self.assignments.iter().map(|one| (one.name.clone(), one.title.clone())).collect(),
+            points,
         });
         page.start_job(&mut self.job, &request, |sent| Msg::Marks(MarksMsg::Marked(sent)));
     }
 
     fn save(&mut self, sheet: Sheet) {
         // While a job runs, the marks are those of the earlier choices.
-        if self.job.is_some() {
+        if self.job.is_some() || self.unpacking > 0 {
             return;
         }
         let Some(marked) = &self.marked else { return };
@@ -331,22 +350,12 @@ fn of_lab(name: &str, library: &Library) -> Option<Assignment> {
         let subject = Subject::Scenario { text: entry.text(), edition: Edition::LATEST, earlier };
         (entry.name().to_owned(), entry.title().to_owned(), subject)
     };
-    Some(Assignment { name, title, subject, counts: true })
+    Some(Assignment { name, title, subject, counts: false, is_own: false })
 }
 
-/// What students can hand in of that which is on the stage.
-fn on_stage(page: &Page, practice: &Practice) -> Option<Assignment> {
-    let session = &page.session;
-    let activity = page.activity();
-    // A chapter is usually one of several in a link, and the hand-ins name them all.
-    if activity.chapter_work().is_some() {
-        return None;
-    }
-    if let Some(name) = practice.quiz_on_stage(activity).or(activity.name_in_course()) {
-        return of_lab(name, &page.library);
-    }
-    let Handout::Scenario { text, edition } = activity.handout(session)? else { return None };
-    let name = session.title().to_string();
+fn own_text_on_stage(page: &Page) -> Option<Assignment> {
+    let Handout::Scenario { text, edition } = page.activity().handout(&page.session)? else { return None };
+    let name = page.session.title().to_string();
     let subject = Subject::Scenario { text: text.to_owned(), edition, earlier: Vec::new() };
-    Some(Assignment { title: name.clone(), name, subject, counts: true })
+    Some(Assignment { title: name.clone(), name, subject, counts: false, is_own: true })
 }

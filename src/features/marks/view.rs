@@ -8,10 +8,10 @@ use yew::prelude::*;
 use crate::browser::{unpack_hand_ins, value_of};
 use crate::msg::{MarksMsg, Msg, Sheet};
 use crate::ui::checkbox::checkbox;
-use crate::ui::element::{Element, button, div, el, p, section, span};
+use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::press::press;
 
-use super::{ClassFile, Marks, POINTS_MAX};
+use super::{ClassFile, Marks};
 
 /// Unpacks the files that were dropped or chosen with this event, and marks them.
 pub fn take(event: &Event, on: &Callback<Msg>) {
@@ -31,17 +31,7 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
     let choose =
         |words: &str, field: Element| el("label").class("button file").child(words.to_owned()).child(field);
     let list = state.class.as_ref().map_or(t!("Choose a class list…"), |class| &class.name);
-    let points = el("input")
-        .class("input")
-        .id("marks-points")
-        .attr("type", "number")
-        .attr("min", "1")
-        .attr("max", POINTS_MAX.to_string())
-        .first_value(state.points.unwrap_or(1).to_string())
-        .on_change(
-            on.reform(|event: Event| Msg::Marks(MarksMsg::Points(value_of(&event).parse().unwrap_or(1)))),
-        );
-    let is_busy = state.unpacks || state.job.is_some();
+    let is_busy = state.unpacking > 0 || state.job.is_some();
     let done = if is_busy { None } else { state.marked.as_ref() };
     // The main action follows the teacher: first the hand-ins, then the marks.
     let files = choose(t!("Choose files…"), field("marks-files", hand_ins.clone()).attr("multiple", true));
@@ -50,8 +40,8 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
     let class = choose(list, field("marks-class", unpacked(MarksMsg::Class)).attr("data-table", true));
     let own =
         choose(t!("Add your own tasks…"), field("marks-own", unpacked(MarksMsg::Own)).attr("multiple", true));
-    let points =
-        el("label").class("row").child(t!("Points for a solved task or a right answer")).child(points);
+    let remove = (!state.pieces.is_empty())
+        .then(|| action("marks-remove", t!("Remove all hand-ins"), MarksMsg::RemoveAll, on).class("quiet"));
     div("marks stack")
         .id("marks")
         .child(p("dim").child(t!(
@@ -59,15 +49,17 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
         )))
         .child(
             div("row")
-                .child(files.class_if("primary", state.marked.is_none()))
+                .child(files.class_if("primary", state.pieces.is_empty()))
                 .child(folder.class("quiet"))
                 .child(class.class("quiet"))
-                .child(own.class("quiet")),
+                .child(own.class("quiet"))
+                .child(remove),
         )
+        .child(paste_field(&state.pasted, on))
         .child(state.class.as_ref().and_then(|class| encoding(class, on)))
         .child(state.asks_what_counts.then(|| question(state)))
         .child((!state.assignments.is_empty()).then(|| what_counts(state, on)))
-        .child(state.has_files().then_some(points))
+        .child(state.has_files().then(|| points_field(state, on)))
         .child(state.problem.as_ref().map(|why| p("note bad").role("alert").child(why)))
         .child(state.marked.as_ref().filter(|marked| !marked.unclear.is_empty()).map(|marked| cases(marked, &state.chosen, on)))
         .child(
@@ -85,6 +77,38 @@ pub fn marks(state: &Marks, on: &Callback<Msg>) -> Html {
 
 fn action(id: &'static str, words: &'static str, msg: MarksMsg, on: &Callback<Msg>) -> Element {
     button("button").id(id).on_click(press(on, Msg::Marks(msg))).child(words)
+}
+
+fn paste_field(pasted: &str, on: &Callback<Msg>) -> Element {
+    let field = el("textarea")
+        .class("input mono")
+        .id("marks-paste")
+        .attr("rows", "1")
+        .attr("spellcheck", "false")
+        .value(pasted.to_owned())
+        .on_input(on.reform(|event: InputEvent| Msg::Marks(MarksMsg::Paste(value_of(&event)))));
+    let has_no_code = !pasted.trim().is_empty();
+    fragment()
+        .child(el("label").class("field").child(span("").child(t!("Or paste codes and links"))).child(field))
+        .child(
+            has_no_code
+                .then(|| p("note warn").role("alert").child(t!("There is no hand-in code in this text."))),
+        )
+}
+
+/// It is a text field, because a field for numbers takes only one of the two decimal marks.
+fn points_field(state: &Marks, on: &Callback<Msg>) -> Element {
+    let problem = state.points().err();
+    let field = el("input")
+        .class("input")
+        .id("marks-points")
+        .attr("inputmode", "decimal")
+        .truth("aria-invalid", problem.is_some())
+        .value(state.typed_points.clone().unwrap_or_else(|| "1".into()))
+        .on_input(on.reform(|event: InputEvent| Msg::Marks(MarksMsg::Points(value_of(&event)))));
+    fragment()
+        .child(el("label").class("row").child(t!("Points for a solved task or a right answer")).child(field))
+        .child(problem.map(|why| p("note bad").id("marks-points-problem").role("alert").child(why)))
 }
 
 /// Asks what counts. It also names the works that have no checkbox, because the lab does not know them.
@@ -140,23 +164,21 @@ fn encoding(class: &ClassFile, on: &Callback<Msg>) -> Option<Element> {
 }
 
 /// The unclear hand-ins. A second press takes a choice back.
-fn cases(marked: &Marked, chosen: &[Option<u32>], on: &Callback<Msg>) -> Element {
+fn cases(marked: &Marked, chosen: &[(String, u32)], on: &Callback<Msg>) -> Element {
     let mut list = el("ul").class("cases stack").id("marks-cases");
-    for (case, unclear) in marked.unclear.iter().enumerate() {
+    for (index, unclear) in marked.unclear.iter().enumerate() {
         let one = |(name, choice): (&String, u32)| {
-            let is_chosen = chosen.get(case) == Some(&Some(choice));
+            let case = unclear.what.clone();
+            let is_chosen = chosen.contains(&(case.clone(), choice));
             button("button")
+                .id(format!("marks-case-{index}-{choice}"))
                 .class_if("primary", is_chosen)
                 .truth("aria-pressed", is_chosen)
                 .on_click(press(on, Msg::Marks(MarksMsg::Choose { case, choice })))
                 .child(name)
         };
-        let asks = if unclear.choices.is_empty() {
-            t!("With a class list, you can decide this here.")
-        } else {
-            t!("Who gets it?")
-        };
-        let choices = div("row").role("group").label(unclear.what.clone()).child(span("dim").child(asks));
+        let choices =
+            div("row").role("group").label(unclear.what.clone()).child(span("dim").child(&unclear.question));
         list = list.child(
             el("li")
                 .child(p("").child(&unclear.what))
@@ -182,7 +204,7 @@ fn result(state: &Marks, marked: &Marked, is_old: bool, on: &Callback<Msg>) -> E
                 .child(marked.gradebook.as_ref().map(|gradebook| {
                     action(
                         "marks-gradebook",
-                        t!("Save for Moodle or Canvas"),
+                        t!("Save for your learning platform"),
                         MarksMsg::Save(Sheet::Gradebook),
                         on,
                     )

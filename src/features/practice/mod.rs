@@ -118,9 +118,16 @@ impl Practice {
             Ok(begins) => begins,
             Err(why) => return page.refuse(why),
         };
-        let quiz = self.quiz.as_ref().filter(|quiz| begins || wanted.is_none() && !quiz.is_over());
+        // A link opens a quiz, and Next question goes on with it.
+        let on_stage = page.activity().question().filter(|_| !begins);
+        let goes_on =
+            |quiz: &QuizAttempt| !quiz.is_over() || on_stage.is_some_and(|question| quiz.has(question));
+        let quiz = self.quiz.as_ref().filter(|quiz| begins || (wanted.is_none() && goes_on(quiz)));
+        let quiz = quiz
+            .map(|quiz| (quiz, quiz.next_index(on_stage)))
+            .filter(|(quiz, index)| *index < quiz.questions());
         let found = match quiz {
-            Some(quiz) => quiz.question(page.library.templates(), &self.seen, browser::fresh_seed()),
+            Some((quiz, index)) => quiz.question(index, page.library.templates(), browser::fresh_seed()),
             None => self.question(wanted, &page.library),
         };
         let Some((entry, link, made)) = found else {
@@ -132,12 +139,17 @@ impl Practice {
             seed: made.seed(),
             fingerprint: made.fingerprint(),
             right: made.right,
-            in_quiz: quiz.map(|quiz| quiz.work.practised.len()),
+            in_quiz: quiz.map(|(_, index)| index),
         };
         let title = entry.title().into();
-        let is_answered = quiz.is_some_and(QuizAttempt::is_over);
+        let answer = quiz.and_then(|(quiz, index)| quiz.work.practised.get(index));
+        let is_answered = answer.is_some();
+        let chosen = answer.and_then(|answer| answer.answer).map(|choice| choice as usize);
         self.seen.push(made.looks());
         page.open(Opening::Practice { title, made: Box::new(made), question, is_answered });
+        if chosen.is_some() {
+            page.session.recall_answers(&[chosen]);
+        }
     }
 
     /// A question outside a quiz, with its template and its name in links.
@@ -218,14 +230,10 @@ impl Practice {
         self.quiz.as_ref().map(|quiz| &quiz.work)
     }
 
-    /// Whether a question of a quiz is on the stage, and that quiz has all its answers.
+    /// Whether the last question of a quiz is on the stage, and that quiz has all its answers.
     pub fn has_finished_quiz(&self, activity: &Activity) -> bool {
-        self.quiz_on_stage(activity).is_some() && self.quiz.as_ref().is_some_and(QuizAttempt::is_over)
-    }
-
-    /// The quiz with its name, if one of its questions is on the stage.
-    pub fn quiz_on_stage(&self, activity: &Activity) -> Option<&str> {
-        activity.question()?.in_quiz.and(self.quiz.as_ref()).map(|taking| &*taking.work.of)
+        let (Some(quiz), Some(question)) = (&self.quiz, activity.question()) else { return false };
+        quiz.is_over() && quiz.next_index(Some(question)) == quiz.questions()
     }
 
     /// A kind of question for this lesson: the one that was asked longest ago.

@@ -6,13 +6,13 @@ use recraft_scenario::practice::{Question, again, new_question};
 use recraft_share::hand_in::{Practised, Work};
 
 use crate::activity;
-use crate::browser::{self, Value};
+use crate::page::standing::Standing;
 
 pub struct QuizAttempt {
     pub quiz: Quiz,
     pub work: Work,
-    /// How many answers are right.
-    pub right: usize,
+    /// Whether each answer is right.
+    results: Vec<bool>,
 }
 
 impl QuizAttempt {
@@ -22,7 +22,7 @@ impl QuizAttempt {
     /// If there is no such quiz.
     pub fn new(quiz: Quiz, work: Work, kinds: &[Entry]) -> Result<Self, String> {
         let templates = quiz.templates(kinds)?;
-        let mut taking = Self { quiz, work: Work { of: work.of, ..Work::default() }, right: 0 };
+        let mut taking = Self { quiz, work: Work { of: work.of, ..Work::default() }, results: Vec::new() };
         for (entry, own) in templates.iter().zip(work.practised) {
             // An answer that an earlier version of the lab has stored can belong to a question that no longer exists.
             let question = again(&entry.text(), own.seed, own.edition);
@@ -37,6 +37,11 @@ impl QuizAttempt {
 
     pub const fn questions(&self) -> usize {
         self.quiz.questions as usize
+    }
+
+    /// How many answers are right.
+    pub fn right(&self) -> usize {
+        self.results.iter().filter(|is_right| **is_right).count()
     }
 
     pub const fn is_over(&self) -> bool {
@@ -54,44 +59,48 @@ impl QuizAttempt {
         self.has(question) && question.in_quiz.is_some_and(|place| place < self.work.practised.len())
     }
 
-    fn has(&self, question: &activity::Question) -> bool {
+    pub fn has(&self, question: &activity::Question) -> bool {
         self.work.of.strip_prefix(NAME) == Some(&question.link)
     }
 
-    /// The open question, or else the last one, with its template and the name of the quiz in links. Only the first question
+    /// The index of the question that follows the one on the stage. A finished quiz is reviewed from its first question.
+    pub fn next_index(&self, on_stage: Option<&activity::Question>) -> usize {
+        if !self.is_over() {
+            return self.work.practised.len();
+        }
+        let shown = on_stage.filter(|question| self.has(question)).and_then(|question| question.in_quiz);
+        shown.map_or(0, |index| index + 1)
+    }
+
+    /// An answered question or the open one, with its template and the name of the quiz in links. Only the first question
     /// depends on `fresh`: a reload brings no easier one.
     pub fn question<'a>(
         &self,
+        index: usize,
         kinds: &'a [Entry],
-        seen: &[u64],
         fresh: u64,
     ) -> Option<(&'a Entry, String, Question)> {
-        let templates = self.quiz.templates(kinds).ok()?;
+        let entry = *self.quiz.templates(kinds).ok()?.get(index)?;
         let answers = &self.work.practised;
-        let entry = *templates.get(answers.len()).or(templates.last())?;
-        let seed = answers.last().map_or(fresh, |last| last.seed);
-        let question = if self.is_over() {
-            again(&entry.text(), seed, answers.last()?.edition)?
+        let asked = |answer: &Practised| again(&entry.text(), answer.seed, answer.edition);
+        let question = if let Some(answer) = answers.get(index) {
+            asked(answer)?
         } else {
-            new_question(&entry.text(), seed, seen)?.1
+            let of_kind = answers.iter().filter(|answer| answer.template == entry.name());
+            let seen: Vec<u64> = of_kind.filter_map(asked).map(|question| question.looks()).collect();
+            new_question(&entry.text(), answers.last().map_or(fresh, |last| last.seed), &seen)?.1
         };
         Some((entry, self.work.of.strip_prefix(NAME)?.to_owned(), question))
     }
 
     pub fn note(&mut self, answer: Practised, is_right: bool) {
         self.work.practised.push(answer);
-        self.right += usize::from(is_right);
+        self.results.push(is_right);
     }
 
-    /// For the script of a learning platform, a quiz is a lesson with questions.
     pub fn tell(&self) {
-        browser::tell_result(&Value::Record(vec![
-            ("kind", Value::text("lesson")),
-            ("name", Value::text(self.work.of.as_str())),
-            ("title", Value::text(self.quiz.title())),
-            ("completed", Value::Flag(self.is_over())),
-            ("score", Value::Number(self.right as f64 / self.questions() as f64)),
-        ]));
+        let answers = (0..self.questions()).map(|index| self.results.get(index).copied()).collect();
+        Standing::of_quiz(&self.work.of, self.quiz.title(), answers).tell();
     }
 }
 
@@ -105,7 +114,7 @@ mod tests {
         let take = |work| QuizAttempt::new(Quiz::read("3:3-4").unwrap(), work, &kinds).unwrap();
         let mut taking = take(Work { of: "practice-3:3-4".into(), ..Work::default() });
         for is_right in [true, false] {
-            let (entry, link, question) = taking.question(&kinds, &[], 7).unwrap();
+            let (entry, link, question) = taking.question(taking.next_index(None), &kinds, 7).unwrap();
             assert_eq!(link, "3:3-4");
             let answer = Some((question.right + usize::from(!is_right)) as u32);
             let (seed, edition, fingerprint) = (question.seed(), question.edition(), question.fingerprint());
@@ -115,8 +124,8 @@ mod tests {
             );
         }
         let again = take(taking.work.clone());
-        assert_eq!((again.right, again.work.practised.len(), again.is_over()), (1, 2, false));
-        let next = |taking: &QuizAttempt, fresh| taking.question(&kinds, &[], fresh).unwrap().2.text;
+        assert_eq!((again.right(), again.work.practised.len(), again.is_over()), (1, 2, false));
+        let next = |taking: &QuizAttempt, fresh| taking.question(2, &kinds, fresh).unwrap().2.text;
         assert_eq!(next(&again, 8), next(&taking, 9));
         taking.work.practised[1].fingerprint ^= 1;
         assert_eq!(

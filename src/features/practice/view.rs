@@ -1,5 +1,6 @@
 //! The button that starts to practise, and what the card of a question has in addition to that of a lesson.
 
+use recraft_i18n::punctuation::two_sentences;
 use recraft_i18n::{t, tn};
 use recraft_session::{Action, LessonCard, LessonStep};
 use yew::prelude::*;
@@ -81,14 +82,19 @@ pub fn below(practice: &Practice, card: &LessonCard, page: &Page) -> Option<Addi
 
 /// How far the quiz has come. After its last question, it can be handed in. In a chapter, the main button leads on.
 fn quiz(practice: &Practice, question: &Question, card: &LessonCard, on: &Callback<Msg>) -> Option<Addition> {
-    let quiz = practice.quiz.as_ref()?;
+    let quiz = practice.quiz.as_ref().filter(|quiz| quiz.has(question))?;
     let all = quiz.questions();
     // The result of the last answer is a secret until the run has shown it.
-    let is_told = quiz.is_over() && !(question.in_quiz.is_some() && card.asks());
-    let says = if is_told {
-        t!("You have finished the quiz. Right answers: {right} of {all}.", right = quiz.right, all)
+    let is_told = quiz.is_over() && !card.asks();
+    let index = question.in_quiz?;
+    let number = t!("Question {number} of {all} in your quiz.", number = index + 1, all);
+    let score = t!("You have finished the quiz. Right answers: {right} of {all}.", right = quiz.right(), all);
+    let says = if !is_told {
+        number
+    } else if index + 1 < all {
+        two_sentences(score, number)
     } else {
-        t!("Question {number} of {all} in your quiz.", number = all.min(question.in_quiz? + 1), all)
+        score
     };
     let hand_in = (is_told && quiz.quiz.chapter.is_none()).then(|| {
         button("button primary")

@@ -21,11 +21,9 @@ pub(super) fn make_link(page: &Page, number: u32) {
     let on = page.on.clone();
     let address = browser::address();
     let query = browser::query();
-    let mut asks = query.split('&').find(|option| option.starts_with("ask="));
-    if page.activity().chapter_work().is_some() {
-        // Chapters are homework only if their link asks for a hand-in.
-        asks = asks.or(Some("ask=name"));
-    }
+    // A link is homework only if it asks for a hand-in.
+    let default = page.name_in_hand_ins().map(|_| "ask=name");
+    let asks = query.split('&').find(|option| option.starts_with("ask=")).or(default);
     let made = move |link| on.emit(Msg::Sharing(SharingMsg::ForStudents(number, link)));
     match page.activity().handout(&page.session) {
         Some(Handout::Option(option)) => {
@@ -73,6 +71,7 @@ pub fn length_warning(link: &str) -> Option<Element> {
 
 pub(super) fn link(link: &AttrValue, form: &Form, on: &Callback<Msg>) -> Element {
     let copied = copy_field::Props {
+        on_copy: None,
         id: "students-link",
         label: t!("The link for your students"),
         text: link.clone(),

@@ -148,6 +148,7 @@ fn figure(sharing: &Form) -> Option<Element> {
     }
     let copied = |id, label, text: &AttrValue, verb, next| {
         component::<CopyField>(copy_field::Props {
+            on_copy: None,
             id,
             label,
             text: text.clone(),
@@ -381,6 +382,7 @@ fn link(sharing: &Form) -> Html {
     };
     fragment()
         .child(component::<CopyField>(copy_field::Props {
+            on_copy: None,
             id: "run-link",
             label: t!("The link"),
             text: address.clone(),

@@ -13,7 +13,7 @@ use crate::ui::element::{Element, button, el, span};
 use crate::ui::icon::Icon;
 use crate::ui::press::press;
 
-/// Says how many answers this work lacks. It is a quiz, or the lesson of the session.
+/// Says how many answers the lesson of the session lacks in this work.
 pub fn missing_answers(work: &Work, session: &Session) -> Option<String> {
     let mut skipped = 0;
     let mut open = 0;
@@ -27,22 +27,34 @@ pub fn missing_answers(work: &Work, session: &Session) -> Option<String> {
             open += 1;
         }
     }
-    let mut warnings = Vec::from_iter(skipped_in_lesson(skipped));
-    if open > 0 {
-        warnings.push(tn!(
-            open,
-            "You have not answered {count} question yet.",
-            "You have not answered {count} questions yet."
-        ));
-    }
-    let skipped_in_quiz = work.practised.iter().filter(|practised| practised.answer.is_none()).count();
-    if skipped_in_quiz > 0 {
-        warnings.push(tn!(
-            skipped_in_quiz,
+    in_one_text([skipped_in_lesson(skipped), unanswered(open)])
+}
+
+/// The same for a quiz with this number of questions.
+pub fn missing_in_quiz(work: &Work, questions: usize) -> Option<String> {
+    let count = work.practised.iter().filter(|practised| practised.answer.is_none()).count();
+    let skipped = (count > 0).then(|| {
+        tn!(
+            count,
             "You skipped {count} question, so it gives no point.",
             "You skipped {count} questions, so they give no points."
-        ));
-    }
+        )
+    });
+    in_one_text([skipped, unanswered(questions.saturating_sub(work.practised.len()))])
+}
+
+fn unanswered(count: usize) -> Option<String> {
+    (count > 0).then(|| {
+        tn!(
+            count,
+            "You have not answered {count} question yet.",
+            "You have not answered {count} questions yet."
+        )
+    })
+}
+
+fn in_one_text(warnings: [Option<String>; 2]) -> Option<String> {
+    let warnings: Vec<String> = warnings.into_iter().flatten().collect();
     if warnings.is_empty() { None } else { Some(warnings.join(signs().space)) }
 }
 

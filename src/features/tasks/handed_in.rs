@@ -4,10 +4,10 @@ use recraft_i18n::t;
 use recraft_share::hand_in::{Work, read};
 
 use crate::activity::Opening;
+use crate::msg::{MarksMsg, Msg};
 use crate::page::Page;
-use crate::page::library::scenario;
 
-/// Opens the first work of the hand-in in this text.
+/// Opens the hand-in in this text: the run of its task, or else the marks for its answers.
 pub fn show(text: &str, page: &mut Page) {
     let hand_in = match read(text).into_iter().next() {
         Some(Ok(hand_in)) => hand_in,
@@ -15,16 +15,11 @@ pub fn show(text: &str, page: &mut Page) {
         None => return page.refuse(t!("This link contains no work. Copy the whole link.")),
     };
     let name = hand_in.name;
-    let Some(Work { of, played, .. }) = hand_in.works.into_iter().next() else { return };
-    let entry = page.library.lesson(&of);
-    let named = entry.clone().or_else(|| scenario(&of));
-    let title = named.as_ref().map_or(&*of, |entry| entry.title());
+    let Work { of, played, .. } = hand_in.works.into_iter().next().unwrap_or_default();
     let Some(attempt) = played else {
-        return page.refuse(t!(
-            "{name} has answered the questions of “{title}”. The teacher reads the answers with `recraft grade`.",
-            name,
-            title
-        ));
+        page.awaits_run = false;
+        return page.on.emit(Msg::Marks(MarksMsg::Paste(text.to_owned())));
     };
+    let entry = page.library.lesson(&of);
     page.open(Opening::Work { student: name, of, entry, attempt: Some(Box::new(attempt)) });
 }

@@ -6,7 +6,7 @@ use recraft_scenario::chapters::present_name;
 use recraft_session::{Session, Solution};
 use recraft_share::hand_in::{Answer, HandIn, SubmittedRun, Work, read};
 
-use crate::activity::Activity;
+use crate::activity::{Activity, answer_of};
 use crate::keep::{self, Merge, MergedKey};
 
 /// The user's work on the stage. `None` if there are neither questions nor a task.
@@ -24,16 +24,6 @@ pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
         return None;
     }
     Some(Work { of, answers, ..Work::default() })
-}
-
-/// A choice in the lesson on the stage, as a hand-in has it.
-pub fn answer_of(chosen: Option<usize>, session: &Session) -> Answer {
-    let edition = session.edition();
-    match chosen.map(|place| place as u32) {
-        None => Answer::Nothing,
-        Some(choice) if session.you().is_some() => Answer::Decided { seed: session.seed(), choice, edition },
-        Some(choice) => Answer::Choice { choice, edition },
-    }
 }
 
 /// All work of the user, with the latest at the end. The name is the one that the student typed last.
@@ -119,14 +109,14 @@ impl Works {
     }
 
     /// The work together with what was stored of the same lesson. The first answer to a question counts.
-    pub fn with_earlier(&self, mut work: Work) -> Work {
-        let earlier = self.of(&work.of).map_or_default(|earlier| earlier.answers.as_slice());
-        for (answer, earlier) in work.answers.iter_mut().zip(earlier) {
-            if *earlier != Answer::Nothing {
-                answer.clone_from(earlier);
-            }
-        }
-        work
+    pub fn with_earlier(&self, work: Work) -> Work {
+        let Some(earlier) = self.of(&work.of) else { return work };
+        // A teacher's text can have questions and then a task, but only one of them is on the stage.
+        let played = work.played.clone().or_else(|| earlier.played.clone());
+        let practised = if work.practised.is_empty() { &earlier.practised } else { &work.practised }.clone();
+        let mut whole = Work { played, practised, ..earlier.clone() };
+        fill_gaps(&mut whole, work);
+        whole
     }
 
     /// Stores the work. Returns whether anything has changed.
@@ -193,7 +183,7 @@ mod tests {
     #[test]
     fn an_older_tab_keeps_the_stored_answers_and_the_stored_name() {
         let of = |name: &str, id: &str, works: Vec<Work>| Works {
-            all: HandIn { name: name.into(), id: id.into(), works },
+            all: HandIn { name: name.into(), id: id.into(), works, extra: 0 },
             is_known: false,
         };
         let lesson = |first, second| answers("02-b", &[first, second]);
@@ -209,6 +199,19 @@ mod tests {
         of_platform.belong_to("7", "Ben");
         of_platform.merge(stored);
         assert_eq!((of_platform.all.name.as_str(), of_platform.all.works.len()), ("Ben", 0));
+    }
+
+    #[test]
+    fn a_text_with_questions_and_a_task_keeps_both() {
+        let mut works = Works::default();
+        let played = Some(SubmittedRun { run: Preset::Three.run(4), at: Moment { at_us: 5, given: 0 } });
+        works.note(answers("Own", &[Answer::choice(1), Answer::Nothing]));
+        works.note(Work { of: "Own".into(), played: played.clone(), ..Work::default() });
+        works.note(answers("Own", &[Answer::Nothing, Answer::choice(0)]));
+        assert_eq!(
+            works.all.works,
+            [Work { played, ..answers("Own", &[Answer::choice(1), Answer::choice(0)]) }]
+        );
     }
 
     #[test]

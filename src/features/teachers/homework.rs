@@ -85,7 +85,7 @@ pub(super) fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> E
     let asks = [
         ("number", t!("Name and student number")),
         ("mail", t!("Name and email address")),
-        ("", t!("Only the name")),
+        ("name", t!("Only the name")),
     ];
     let asks = select("teachers-ask", TeachersMsg::Ask)
         .children(asks.map(|(value, words)| option(value, words, &state.ask)));
@@ -95,6 +95,7 @@ pub(super) fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> E
         let link = browser::address() + &link;
         let warning = students::length_warning(&link);
         let field = component::<CopyField>(copy_field::Props {
+            on_copy: None,
             id: "teachers-link",
             label: t!("The link for your students"),
             next: qr::warning_for_copy(&link),
@@ -104,6 +105,12 @@ pub(super) fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> E
         });
         fragment().child(field).child(warning)
     });
+    let lack = match &*state.work {
+        _ if !has_address || link.is_some() => None,
+        CHAPTERS => Some(t!("Tick at least one chapter to get a link.")),
+        QUIZ => Some(t!("Tick at least one kind of question to get a link.")),
+        _ => None,
+    };
     let is_level = library
         .lessons()
         .iter()
@@ -114,6 +121,7 @@ pub(super) fn work(state: &Teachers, library: &Library, on: &Callback<Msg>) -> E
         .child(field(t!("They hand in with"), asks))
         .child((state.work == QUIZ).then(|| questions(state, library, on)))
         .child(link)
+        .child(lack.map(|why| p("note warn").id("teachers-no-link").role("alert").child(why)))
         .child(is_level.then(|| p("dim").child(t!("With this link, each student plays another game of this level, from its start."))))
         .child(p("dim small").child(t!(
             "Students can read the answers and hints in a link, but not the solution of your own task. So use links for homework, not for exams."

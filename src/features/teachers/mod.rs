@@ -33,7 +33,7 @@ pub struct Teachers {
     work: String,
     chapters: Chapters,
     own: Option<OwnText>,
-    /// What a hand-in asks for besides the name.
+    /// What a hand-in asks for.
     ask: String,
     questions: u32,
     variants: u32,
@@ -148,12 +148,11 @@ impl Teachers {
     /// The link for the students, without the address of the lab. `kinds` is the number of all kinds of questions. `None` if
     /// a quiz has none of them, no chapter is chosen, or the teacher's own text is not packed yet.
     fn link(&self, kinds: usize) -> Option<String> {
-        let ask = if self.ask.is_empty() { String::new() } else { format!("&ask={}", self.ask) };
+        let ask = format!("&ask={}", self.ask);
         Some(match (&*self.work, &self.own) {
             (OWN, Some(OwnText { link, .. })) if link.is_empty() => return None,
             (OWN, Some(OwnText { link, .. })) => format!("{}#{link}", ask.replace('&', "?")),
             (CHAPTERS, _) if self.chapters == Chapters::NONE => return None,
-            (CHAPTERS, _) if ask.is_empty() => format!("?chapters={}&ask=name", self.chapters),
             (CHAPTERS, _) => format!("?chapters={}{ask}", self.chapters),
             (QUIZ, _) => {
                 let asked: Vec<u32> = (0..kinds)
@@ -202,11 +201,11 @@ mod tests {
         assert_eq!(link(quiz(&[3, 5])).unwrap(), "?practice=10:1-3,5&ask=number");
         assert_eq!(link(quiz(&[0, 1, 2, 3, 4, 5])), None);
         assert_eq!(link(Teachers::default()).unwrap(), "?chapters=1-3&ask=number");
-        let only_name = Teachers { ask: String::new(), ..Teachers::default() };
+        let only_name = Teachers { ask: "name".into(), ..Teachers::default() };
         assert_eq!(link(only_name).unwrap(), "?chapters=1-3&ask=name");
         assert_eq!(link(Teachers { chapters: Chapters::NONE, ..Teachers::default() }), None);
-        let task = Teachers { work: "stop-a-cluster".into(), ask: String::new(), ..Teachers::default() };
-        assert_eq!(link(task).unwrap(), "?lesson=stop-a-cluster");
+        let task = Teachers { work: "stop-a-cluster".into(), ask: "name".into(), ..Teachers::default() };
+        assert_eq!(link(task).unwrap(), "?lesson=stop-a-cluster&ask=name");
         let own = Teachers {
             work: OWN.into(),
             own: Some(OwnText { title: String::new(), link: "scenario=AQ".into() }),

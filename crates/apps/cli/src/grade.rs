@@ -7,10 +7,9 @@ use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use clap::Args;
-use recraft_grading::table::{self, Points};
 use recraft_grading::{
-    Assignment, Class, ClassList, ClassMarks, Course, Filling, Finder, Found, Gradebook, Host, Reading,
-    counting, tally,
+    Assignment, Class, ClassList, ClassMarks, Course, Filling, Finder, Found, Gradebook, Host, Points,
+    Reading, Worth, counting, table, tally,
 };
 use recraft_unpacker::Unpacker;
 
@@ -41,7 +40,7 @@ pub(crate) struct Options {
     /// The encoding of the class list, such as windows-1252, gbk or shift_jis (default: UTF-8 or UTF-16, or else a guess)
     #[arg(long, value_name = "NAME", requires = "class")]
     encoding: Option<String>,
-    /// Write the class list with the points, to import it into Moodle or Canvas
+    /// Write the class list with the points, to import it into Moodle, Canvas, Brightspace or Blackboard
     #[arg(long, requires = "class", conflicts_with_all = ["csv", "excel", "json"])]
     gradebook: bool,
     /// The column of the class list for the points (default: the column of the task, or a new one)
@@ -68,10 +67,10 @@ pub(crate) struct Options {
     answers: bool,
     /// The points for a solved task
     #[arg(long, value_name = "N", default_value = "1")]
-    task_points: u32,
-    /// The points for a right answer
+    task_points: Points,
+    /// The points for a right answer, such as 2 or 0.5
     #[arg(long, value_name = "N", default_value = "1")]
-    answer_points: u32,
+    answer_points: Points,
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
@@ -98,36 +97,35 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         tells: show_progress,
     };
     let marks =
-        recraft_grading::grade(&course, found, class.as_ref().map(|list| Class { list, chosen: &[] }), host);
+        recraft_grading::grade(&course, found, Class { list: class.as_ref(), ..Class::default() }, host);
     if course.is_empty() {
         return Err(no_task(&marks));
     }
-    let points = Points { task: options.task_points, answer: options.answer_points };
+    let worth = Worth { task: options.task_points, answer: options.answer_points };
     let is_submission = options.gradescope || (options.json && places == [Path::new(SUBMISSION)]);
     let mut remarks: Vec<String> = class.iter().filter_map(ClassList::remark).collect();
     print(&if is_submission {
-        recraft_grading::json_of_one(&course, &marks, points)
+        recraft_grading::json_of_one(&course, &marks, worth)
     } else if options.answers {
         tally::text(&course, &marks)
     } else if options.json {
-        recraft_grading::json(&course, &marks, points)
+        recraft_grading::json(&course, &marks, worth)
     } else if options.csv || options.excel {
-        table::csv(&course, &marks, points, if options.excel { ';' } else { ',' })
+        table::csv(&course, &marks, worth, if options.excel { ';' } else { ',' })
     } else if options.gradebook
         && let Some(class) = &class
     {
-        let filling =
-            Filling { column: options.column.as_deref(), worth: points, thresholds: &options.scale };
+        let filling = Filling { column: options.column.as_deref(), worth, thresholds: &options.scale };
         let gradebook = recraft_grading::gradebook(&course, &marks, class, filling);
         remarks.push(gradebook.remark.clone());
         text_of_gradebook(gradebook, options)?
     } else {
-        table::text(&course, &marks)
+        table::text(&course, &marks, worth)
     });
     if options.answers {
         remarks.extend(tally::hardest(&tally::tallies(&course, &marks)).iter().map(|tally| tally.summary()));
     }
-    remarks.push(counting::remark(&course, &marks, points));
+    remarks.push(counting::remark(&course, &marks, worth));
     let warnings = counting::warnings(&course, &marks);
     if !warnings.is_empty() || !counting::not_counted(&marks).is_empty() {
         remarks.extend(warnings);

@@ -40,8 +40,9 @@ pub(crate) struct Options {
     title: String,
 }
 
-/// SCORM 1.2 lets a module store 4,096 characters, and a lesson needs up to 7 of them.
+/// SCORM 1.2 lets a module store 4,096 characters. A lesson needs up to 5 of them, or 8 if it is one of the lab, and each point one more.
 const ITEMS_MAX: usize = 500;
+const POINTS_MAX: usize = 1_200;
 
 /// A lesson or a task in the package.
 struct Item {
@@ -76,6 +77,11 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
             return Ok(Verdict::Failed);
         }
         items.push(item(path, &scenario, &report)?);
+    }
+    if items.iter().map(|item| item.points).sum::<usize>() > POINTS_MAX {
+        return Err(format!(
+            "a module can have at most {POINTS_MAX} questions and tasks. Pack several modules"
+        ));
     }
     stay_within_chapters(&mut items);
     files.insert(0, ("index.html".into(), course(&options.title, &items).into_bytes()));
@@ -155,13 +161,13 @@ fn page(folder: &Path) -> Result<Vec<(String, Vec<u8>)>, String> {
 fn course(title: &str, items: &[Item]) -> String {
     // Chapters differ much in their points, so their score is that of `recraft grade`. In other modules, all items count the same.
     let has_chapters = items.iter().any(|item| ChapterWork::named(&item.name).is_some());
+    let weighted = if has_chapters { " data-weighted" } else { "" };
     let item = |Item { name, title, address, points }: &Item| {
-        let weight = if has_chapters { format!(" data-points=\"{points}\"") } else { String::new() };
         let name = escape(name);
         let title = escape(title);
         let address = escape(address);
         format!(
-            "<li><a href=\"{address}\" data-name=\"{name}\" data-title=\"{title}\"{weight}>{title} <span></span></a></li>\n"
+            "<li><a href=\"{address}\" data-name=\"{name}\" data-title=\"{title}\" data-points=\"{points}\">{title} <span></span></a></li>\n"
         )
     };
     let list: String = items.iter().map(item).collect();
@@ -178,9 +184,10 @@ fn course(title: &str, items: &[Item]) -> String {
 <script type=\"module\" src=\"course.js\"></script>
 </head>
 <body>
-<header><nav aria-label=\"{title}\"><ol>
+<header><nav aria-label=\"{title}\"{weighted}><ol>
 {list}</ol></nav><output aria-label=\"Finished\"></output></header>
 <p role=\"alert\" hidden></p>
+<p role=\"status\"></p>
 <iframe title=\"{title}\"></iframe>
 </body>
 </html>

@@ -1,10 +1,11 @@
 //! Marks for the hand-ins of a class, as `recraft grade` gives them.
 
 use recraft_grading::counting::{self, HandedIn};
-use recraft_grading::table::{self, Points};
+use recraft_grading::table;
 use recraft_grading::tally::{Tally, tallies};
 use recraft_grading::{
-    Assignment, Class, ClassList, Filling, Finder, Gradebook, Host, Piece, Reading, Unclear, grade, gradebook,
+    Assignment, Class, ClassList, Filling, Finder, Gradebook, Host, Piece, Points, Reading, Unclear, Worth,
+    grade, gradebook,
 };
 use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
@@ -18,14 +19,16 @@ pub struct Marking {
     pub pieces: Vec<Piece>,
     /// The readings of the class list. The one that fits the hand-ins is used. There are none without a list.
     pub class: Vec<Reading>,
-    /// What the teacher has chosen in each unclear case.
-    pub chosen: Vec<Option<u32>>,
+    /// See [`Class::chosen`].
+    pub chosen: Vec<(String, u32)>,
+    /// See [`Class::titles`].
+    pub titles: Vec<(String, String)>,
     /// The column of the class list for the points, if the teacher has chosen one.
     pub column: Option<String>,
     /// If this column has a scale: the percentage from which a student gets each of its words.
     pub thresholds: Vec<u32>,
     /// What a solved task and a right answer are worth.
-    pub points: u32,
+    pub points: Points,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,6 +59,8 @@ pub struct Marked {
     pub tallies: Vec<Tally>,
     /// What counts, and then what else the students have handed in.
     pub works: Vec<HandedIn>,
+    /// The names of the works that every hand-in says were asked for. Empty if the hand-ins disagree.
+    pub assigned: Vec<String>,
     pub csv: String,
     pub excel: String,
     /// The class list with the points, if there is one.
@@ -64,12 +69,24 @@ pub struct Marked {
     pub reading: usize,
 }
 
-codec_of_record!(Marking { subjects, pieces, class, chosen, column, thresholds, points });
+codec_of_record!(Marking { subjects, pieces, class, chosen, titles, column, thresholds, points });
 codec_of_choice!(Subject { 0 => Scenario { text, edition, earlier }, 1 => Quiz { title, templates } });
-codec_of_record!(Marked { rows, warnings, unclear, remarks, tallies, works, csv, excel, gradebook, reading });
+codec_of_record!(Marked {
+    rows,
+    warnings,
+    unclear,
+    remarks,
+    tallies,
+    works,
+    assigned,
+    csv,
+    excel,
+    gradebook,
+    reading
+});
 
 pub(crate) fn mark(
-    Marking { subjects, pieces, class, chosen, column, thresholds, points }: Marking,
+    Marking { subjects, pieces, class, chosen, titles, column, thresholds, points }: Marking,
 ) -> Result<Marked, String> {
     let mut course = Vec::new();
     for (name, subject) in subjects {
@@ -93,21 +110,22 @@ pub(crate) fn mark(
     let class = class.map_err(|why| t!("The class list cannot be read: {why}.", why))?;
     // The page stops a worker by ending it.
     let host = Host { threads: 1, stops: || false, tells: |_, _| () };
-    let marks = grade(&course, found, class.as_ref().map(|list| Class { list, chosen: &chosen }), host);
-    let points = Points { task: points, answer: points };
-    let filling = Filling { column: column.as_deref(), worth: points, thresholds: &thresholds };
-    let remarks = [marks.summary(&course), counting::remark(&course, &marks, points)]
+    let marks = grade(&course, found, Class { list: class.as_ref(), chosen: &chosen, titles: &titles }, host);
+    let worth = Worth::each(points);
+    let filling = Filling { column: column.as_deref(), worth, thresholds: &thresholds };
+    let remarks = [marks.summary(&course), counting::remark(&course, &marks, worth)]
         .into_iter()
         .chain(class.iter().filter_map(ClassList::remark));
     Ok(Marked {
-        rows: table::cells(&course, &marks),
+        rows: table::cells(&course, &marks, worth),
         warnings: marks.warning().into_iter().chain(counting::warnings(&course, &marks)).collect(),
         remarks: remarks.chain(table::equal_runs(&course, &marks)).collect(),
         tallies: tallies(&course, &marks),
-        csv: table::csv(&course, &marks, points, ','),
-        excel: table::csv(&course, &marks, points, ';'),
+        csv: table::csv(&course, &marks, worth, ','),
+        excel: table::csv(&course, &marks, worth, ';'),
         gradebook: class.map(|class| gradebook(&course, &marks, &class, filling)),
         works: [counting::counted(&course, &marks), counting::not_counted(&marks)].concat(),
+        assigned: marks.assigned,
         unclear: marks.unclear,
         reading,
     })
@@ -115,7 +133,7 @@ pub(crate) fn mark(
 
 #[cfg(test)]
 mod tests {
-    use super::{Edition, Marked, Marking, Piece, Reading, Subject, mark};
+    use super::{Edition, Marked, Marking, Piece, Points, Reading, Subject, mark};
 
     /// This level has five questions in edition 3, and six in edition 4.
     const LEVEL: &str = include_str!("../../cli/tests/saved/own-level.scenario");
@@ -129,7 +147,8 @@ mod tests {
             chosen: Vec::new(),
             column: None,
             thresholds: Vec::new(),
-            points: 1,
+            titles: Vec::new(),
+            points: Points::whole(1),
         };
         mark(marking).expect("it can be marked")
     }

@@ -3,12 +3,13 @@
 use std::ops::Deref;
 
 use csv_core::{ReadFieldResult, ReaderBuilder};
-use recraft_i18n::full_width::{narrow, narrowed};
+use recraft_i18n::full_width::narrow;
 use recraft_i18n::punctuation::signs;
 use recraft_i18n::wide::is_wide;
 use recraft_i18n::{t, tn};
 
-use crate::names::{are_same, likeness, sorted_words};
+use crate::names::sorted_words;
+use crate::platform::{self, Platform};
 use crate::table::one_line;
 
 /// The byte order mark.
@@ -86,8 +87,7 @@ pub struct ClassList {
     pub(crate) possible: Option<Vec<String>>,
     /// The columns with the names of the students.
     pub(crate) names: Vec<usize>,
-    /// The words in the name of each student.
-    words: Vec<Vec<String>>,
+    pub(crate) platform: Platform,
     /// The first cell of each line that is neither the head nor a student.
     left_out: Vec<String>,
     /// Whether the text begins with a byte order mark.
@@ -104,7 +104,7 @@ fn has_word(cell: &str, known: &[&str]) -> bool {
     sorted_words(cell).iter().any(|word| known.iter().any(|known| fits(word, known)))
 }
 
-fn is_id(cell: &str) -> bool {
+pub(crate) fn is_id(cell: &str) -> bool {
     cell.contains(|c: char| matches!(narrow(c), '@' | '0'..='9'))
 }
 
@@ -223,7 +223,11 @@ impl ClassList {
         // In a list that was typed by hand, a full-width comma can be the only separator.
         let text = if text.contains([',', ';', '\t']) { text.to_owned() } else { text.replace('，', ",") };
         let mut rows = rows_with_best_separator(&text);
-        let mut above: Vec<_> = rows.drain(..head_of(&rows).map_or(0, |place| place + 1)).collect();
+        remove_own_remarks(&mut rows);
+        let worksheet = rows.split_first().and_then(|(_, students)| platform::grade_in_worksheet(students));
+        let worksheet = worksheet.filter(|&grade| rows[0].len() > grade && !is_id(&rows[0][0]));
+        let head_row = if worksheet.is_some() { Some(0) } else { head_of(&rows) };
+        let mut above: Vec<_> = rows.drain(..head_row.map_or(0, |place| place + 1)).collect();
         let mut head = above.pop().unwrap_or_default().cells;
         let possible = rows.iter().position(|row| row.iter().any(|cell| cell == "Points Possible"));
         let possible = possible.map(|place| rows.remove(place).cells);
@@ -232,16 +236,19 @@ impl ClassList {
         if !has_known_head && let Some(place) = unknown_head_of(&rows, &columns) {
             head = rows.remove(place).cells;
         }
-        let Columns { names, ids } = columns;
-        above.extend(rows.extract_if(.., |row| row.cells == head || !is_student(row, &names, &ids)));
+        let Columns { mut names, ids } = columns;
+        if let Some(grade) = worksheet {
+            names = platform::names_in_worksheet(&rows, grade);
+        } else {
+            above.extend(rows.extract_if(.., |row| row.cells == head || !is_student(row, &names, &ids)));
+        }
         if rows.is_empty() {
             return Err(t!("there is no student in this table").into());
         }
         let left_out = above.iter().filter_map(|row| filled(row).next().cloned()).collect();
-        let mut class =
-            Self { head, has_known_head, rows, possible, names, words: Vec::new(), left_out, has_bom };
-        class.words = (0..class.rows.len()).map(|row| sorted_words(&class.name(row))).collect();
-        Ok(class)
+        let platform =
+            worksheet.map_or_else(|| Platform::of(&head, &rows), |grade| Platform::Worksheet { grade });
+        Ok(Self { head, has_known_head, rows, possible, names, platform, left_out, has_bom })
     }
 
     /// How the table was read, if it has more than a head and students.
@@ -266,104 +273,15 @@ impl ClassList {
         let name = named.map(String::as_str).collect::<Vec<_>>().join(" ");
         if name.is_empty() { filled(cells).take(1).cloned().collect() } else { name }
     }
+}
 
-    /// The same, with a number or a mail address if another student has this name, too.
-    pub(crate) fn full_name(&self, row: usize) -> String {
-        let is_own = |cell: &&String| is_id(cell) && self.with_id(cell) == [row];
-        match self.rows[row].iter().find(is_own) {
-            Some(id) if self.with_name(&self.name(row)).len() > 1 => format!("{} ({id})", self.name(row)),
-            _ => self.name(row),
-        }
-    }
-
-    /// Canvas begins with `Student` and `ID`. Its last column about students is `Section`, and each later one is an assignment.
-    pub(crate) fn canvas_width(&self) -> Option<usize> {
-        let is_canvas = self.head.first().is_some_and(|head| head == "Student" || head == "LastName");
-        if !is_canvas {
-            return None;
-        }
-        self.head.iter().rposition(|head| head == "Section").map(|last| last + 1)
-    }
-
-    /// Whether it is the grading worksheet of a Moodle assignment. Its lines begin like `Participant 4711`.
-    pub(crate) fn is_worksheet(&self) -> bool {
-        self.head.first().is_some_and(|head| head == "Identifier") || self.participant(0).is_some()
-    }
-
-    /// The number that Moodle gives to a student in one assignment.
-    fn participant(&self, row: usize) -> Option<&str> {
-        let first = &self.rows[row][0];
-        let (word, number) = first.split_at(first.find(|c: char| c.is_ascii_digit())?);
-        has_word(word, &["particip*", "partecip*", "teilnehm*", "deelnem*"]).then_some(number)
-    }
-
-    pub(crate) fn with_participant(&self, number: &str) -> Vec<usize> {
-        self.places(|row| self.participant(row) == Some(number))
-    }
-
-    /// The cells that can say who a student is. Points cannot.
-    fn cells(&self, row: usize) -> impl Iterator<Item = &String> {
-        self.rows[row].iter().take(self.canvas_width().unwrap_or(usize::MAX))
-    }
-
-    /// The students with this number or mail address.
-    pub(crate) fn with_id(&self, id: &str) -> Vec<usize> {
-        let id = plain_id(id);
-        self.places(|row| !id.is_empty() && self.cells(row).any(|cell| plain_id(cell) == id))
-    }
-
-    /// The students with this name. Its parts can have another order.
-    pub(crate) fn with_name(&self, name: &str) -> Vec<usize> {
-        let name = sorted_words(name);
-        let named = self.places(|row| !name.is_empty() && are_same(&self.words[row], &name));
-        if !named.is_empty() || name.is_empty() {
-            return named;
-        }
-        // It can stand in a column that is not known as one with names, or in two.
-        self.places(|row| {
-            let pairs = self.rows[row].windows(2).map(|pair| pair.join(" "));
-            self.cells(row).cloned().chain(pairs).any(|cell| sorted_words(&cell) == name)
-        })
-    }
-
-    /// The students whose names are most like this one: `Ben` for `Benny`.
-    pub(crate) fn like_name(&self, name: &str) -> Vec<usize> {
-        let name = sorted_words(name);
-        let most = self.words.iter().map(|own| likeness(own, &name)).max().filter(|most| *most > 0);
-        self.places(|row| Some(likeness(&self.words[row], &name)) == most)
-    }
-
-    /// The students whose number, mail address or name is in this name of a file or a folder.
-    pub(crate) fn in_file_name(&self, name: &str) -> Vec<usize> {
-        let lower = name.to_lowercase();
-        let parts = sorted_words(name);
-        let is_in = |cell: &String| {
-            cell.len() >= 3 && is_id(cell) && {
-                let cell = cell.to_lowercase();
-                parts.contains(&cell) || (cell.contains('@') && lower.contains(&cell))
-            }
-        };
-        let by_id = self.places(|row| self.cells(row).any(is_in));
-        if !by_id.is_empty() {
-            return by_id;
-        }
-        let stem = sorted_words(name.rsplit_once('.').map_or(name, |(stem, _)| stem));
-        self.places(|row| match &self.words[row][..] {
-            own @ [_, _, ..] => own.iter().all(|word| parts.contains(word)),
-            own => !own.is_empty() && own == stem,
-        })
-    }
-
-    /// The students whose whole listed name is a part of this text. A list can have only last names.
-    pub(crate) fn named_within(&self, text: &str) -> Vec<usize> {
-        let parts = sorted_words(text);
-        self.places(|row| {
-            !self.words[row].is_empty() && self.words[row].iter().all(|word| parts.contains(word))
-        })
-    }
-
-    fn places(&self, is_it: impl Fn(usize) -> bool) -> Vec<usize> {
-        (0..self.rows.len()).filter(|&row| is_it(row)).collect()
+/// Takes the remarks out of a gradebook that the lab has written. They are about earlier hand-ins, and name other students.
+fn remove_own_remarks(rows: &mut [Row]) {
+    let is_own = |head: &String| head.starts_with(platform::REMARKS);
+    let Some(column) = rows.first().and_then(|head| head.iter().skip(1).position(is_own)) else { return };
+    for row in rows.iter_mut().filter(|row| row.len() > column + 1) {
+        row.cells.remove(column + 1);
+        row.written.remove(column + 1);
     }
 }
 
@@ -429,22 +347,10 @@ fn parse_rows(text: &str, separator: u8) -> Vec<Row> {
     }
 }
 
-/// A number or a mail address without what spreadsheets and people change: capitals, spaces, zeros at the beginning, signs
-/// around a number and between its thousands, and `.0` after it.
-fn plain_id(id: &str) -> String {
-    let id: String =
-        narrowed(id).to_lowercase().chars().filter(|c| !c.is_whitespace() && !"#'=\"".contains(*c)).collect();
-    let whole = [".0", ".00", ",0", ",00"].iter().find_map(|end| id.strip_suffix(end)).unwrap_or(&id);
-    let mut groups = whole.split(['.', ',']);
-    let is_digits = |group: &str| group.bytes().all(|byte| byte.is_ascii_digit());
-    let is_number =
-        groups.next().is_some_and(is_digits) && groups.all(|group| group.len() == 3 && is_digits(group));
-    if is_number { whole.replace(['.', ','], "").trim_start_matches('0').to_owned() } else { id }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::lookup::Lookup;
 
     fn names(text: &str) -> Vec<String> {
         let class = ClassList::read(text).unwrap();
@@ -486,7 +392,7 @@ mod tests {
         for number in ["048001", "48001.0", "\"48,001\"", "48.001", "48 001", "'48001", "\"=\"\"48001\"\"\""]
         {
             let class = ClassList::read(&format!("Name,Number\nAda,{number}\n")).unwrap();
-            assert_eq!(class.with_id("48001"), [0], "{number}");
+            assert_eq!(Lookup::new(&class).with_id("48001"), [0], "{number}");
         }
     }
 
@@ -507,7 +413,7 @@ mod tests {
         ] {
             let class = ClassList::read(list).unwrap();
             assert_eq!(class.name(0).replace(char::is_whitespace, ""), "张三", "{list}");
-            assert_eq!(class.with_name("张三"), [0], "{list}");
+            assert_eq!(Lookup::new(&class).with_name("张三"), [0], "{list}");
         }
     }
 
@@ -515,7 +421,7 @@ mod tests {
     fn a_chinese_list_is_read_with_full_width_numbers() {
         let class = ClassList::read("班级,学号,姓名\n一班,２０２４０１,张三\n一班,202402,李四\n").unwrap();
         assert_eq!(class.name(0), "张三");
-        assert_eq!(class.with_id("202401"), [0]);
-        assert_eq!(class.with_id("２０２４０２"), [1]);
+        assert_eq!(Lookup::new(&class).with_id("202401"), [0]);
+        assert_eq!(Lookup::new(&class).with_id("２０２４０２"), [1]);
     }
 }

@@ -1,16 +1,18 @@
 //! What counts, and what else the students have handed in.
 //!
-//! Everything that counts raises the maximum of every student. So the teacher decides it, and never a student or a majority.
+//! Everything that counts raises the maximum of every student. So the teacher decides it, with a link or by hand, and never a
+//! student or a majority.
 
 use recraft_i18n::punctuation::{signs, two_sentences};
 use recraft_i18n::{t, tn};
 use recraft_protocol::table::{SmallSet, Table};
-use recraft_scenario::chapters::ChapterWork;
+use recraft_scenario::chapters::{ChapterWork, present_name};
+use recraft_share::hand_in::HandIn;
 use recraft_sim::codec_of_record;
 use recraft_sim::order::Order;
 
-use crate::table::{Points, one_line, points_max};
-use crate::{ClassMarks, Course};
+use crate::table::one_line;
+use crate::{ClassMarks, Course, Found, Worth};
 
 /// A remark names so many works that do not count.
 const SHOWN_MAX: usize = 10;
@@ -38,20 +40,22 @@ impl HandedIn {
     }
 }
 
-/// What counts if the teacher has named nothing. This is clear only if the hand-ins contain nothing else: one work, or the
-/// chapters of one link. A hand-in lists all of these, also those that its student has not begun.
-#[must_use]
-pub fn obvious_works(works: &[HandedIn]) -> &[HandedIn] {
-    let is_of_link =
-        |work: &HandedIn| ChapterWork::named(&work.name).is_some() && work.students == works[0].students;
-    if works.len() == 1 || works.iter().all(is_of_link) { works } else { &[] }
+/// What the teacher's link has asked for: one work, or chapters. A hand-in lists all of these, also those that its student has
+/// not begun. Nothing if two hand-ins disagree.
+pub(crate) fn assigned_works(found: &[Found]) -> Vec<String> {
+    let names = |hand_in: &HandIn| hand_in.assigned().iter().map(|work| present_name(&work.of)).collect();
+    let mut all = found.iter().filter_map(|found| found.what.as_ref().ok()).map(names);
+    let first: Vec<String> = all.next().unwrap_or_default();
+    // Earlier codes do not tell extra work from the rest.
+    let is_of_link = first.len() == 1 || first.iter().all(|name| ChapterWork::named(name).is_some());
+    if is_of_link && all.all(|other| other == first) { first } else { Vec::new() }
 }
 
 /// The works that count, in the order of the course.
 #[must_use]
 pub fn counted(course: &Course, marks: &ClassMarks) -> Vec<HandedIn> {
     let students =
-        |place: usize| marks.students.iter().filter(|student| student.marks[place].has_work()).count();
+        |place: usize| marks.students.iter().filter(|student| student.marks[place].is_handed_in).count();
     course
         .iter()
         .enumerate()
@@ -75,7 +79,12 @@ pub fn not_counted(marks: &ClassMarks) -> Vec<HandedIn> {
 /// The names of some works in a row, each with its number of students.
 #[must_use]
 pub fn listed(works: &[HandedIn]) -> String {
-    let mut labels: Vec<String> = works.iter().take(SHOWN_MAX).map(|work| work.label(&work.name)).collect();
+    listed_as(works, |name| name)
+}
+
+fn listed_as<'a>(works: &'a [HandedIn], title: impl Fn(&'a String) -> &'a String) -> String {
+    let mut labels: Vec<String> =
+        works.iter().take(SHOWN_MAX).map(|work| work.label(title(&work.name))).collect();
     if works.len() > SHOWN_MAX {
         labels.push("…".into());
     }
@@ -84,21 +93,23 @@ pub fn listed(works: &[HandedIn]) -> String {
 
 /// Says what counts, and what it is worth.
 #[must_use]
-pub fn remark(course: &Course, marks: &ClassMarks, worth: Points) -> String {
+pub fn remark(course: &Course, marks: &ClassMarks, worth: Worth) -> String {
     let mut works = Vec::new();
     for (place, one) in course.iter().enumerate() {
-        let points = points_max(one, one.questions(marks.edition(place)), worth);
-        works.push(tn!(
-            points,
-            "“{title}” ({count} point)",
-            "“{title}” ({count} points)",
-            title = one_line(&one.title, 80)
-        ));
+        let points = worth.of(one, one.questions(marks.edition(place)));
+        let title = one_line(&one.title, 80);
+        works.push(match points.as_whole() {
+            Some(count) => tn!(count, "“{title}” ({count} point)", "“{title}” ({count} points)", title),
+            None => t!("“{title}” ({points} points)", title, points = points.to_string()),
+        });
     }
     let counted = t!("Counted: {works}.", works = works.join(signs().list));
     match &not_counted(marks)[..] {
         [] => counted,
-        others => two_sentences(counted, t!("Not counted: {works}.", works = listed(others))),
+        others => {
+            let works = listed_as(others, |name| marks.titles.get(name).unwrap_or(name));
+            two_sentences(counted, t!("Not counted: {works}.", works))
+        }
     }
 }
 
@@ -106,7 +117,7 @@ pub fn remark(course: &Course, marks: &ClassMarks, worth: Points) -> String {
 #[must_use]
 pub fn warnings(course: &Course, marks: &ClassMarks) -> Vec<String> {
     let mut warnings = Vec::new();
-    let all = marks.students.iter().filter(|student| student.has_work()).count();
+    let all = marks.students.iter().filter(|student| !student.hand_ins.is_empty()).count();
     for (one, work) in course.iter().zip(counted(course, marks)) {
         if work.students < all && 2 * work.students <= all {
             warnings.push(t!(

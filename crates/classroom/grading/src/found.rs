@@ -1,6 +1,7 @@
 //! Finds hand-ins in the texts that students send, and that learning platforms export.
 
 use std::cell::Cell;
+use std::collections::BTreeSet;
 use std::fmt;
 
 use recraft_history::Moment;
@@ -9,7 +10,7 @@ use recraft_protocol::table::{SmallSet, Table};
 use recraft_scenario::parse;
 use recraft_scenario::player::Player;
 use recraft_share::hand_in::{self, HandIn, SubmittedRun, Work};
-use recraft_sim::codec_of_choice;
+use recraft_sim::{codec, codec_of_choice};
 
 use crate::Reading;
 
@@ -97,7 +98,7 @@ impl Finder {
         }
     }
 
-    /// Everything that was found, without the files that lie beside a hand-in in the folder of a student.
+    /// Everything that was found, each once, and without the files that lie beside a hand-in in the folder of a student.
     #[must_use]
     pub fn finish(mut self) -> Vec<Found> {
         let folder =
@@ -111,6 +112,12 @@ impl Finder {
         }
         let is_of_one = |folder: String| names.get(&folder).is_some_and(|names| names.len() == 1);
         self.found.retain(|one| !(one.has_no_code() && folder(one).is_some_and(is_of_one)));
+        // A teacher can add the same folder again when a late hand-in has arrived in it.
+        let mut seen = BTreeSet::new();
+        self.found.retain(|one| {
+            let content = one.what.as_ref().map(codec::write).map_err(ToString::to_string);
+            seen.insert((one.place.clone(), content))
+        });
         self.found
     }
 

@@ -1,29 +1,20 @@
-//! The class list with the points, which Moodle and Canvas import.
+//! The class list with the points, which learning platforms import.
 //!
-//! - The grading worksheet of a Moodle assignment has a column for the grade, and the next one has its maximum or its
-//!   [scale](crate::scale). All columns stay.
-//! - The export of a Canvas gradebook has a column for each assignment, and a line with their maximums. Other assignments
-//!   are left out.
-//! - Everywhere else, the points are a new column.
+//! The points go to the column of the assignment, and are scaled to its maximum if the [platform](crate::platform) states one.
+//! Otherwise they are a new column. Of Canvas's columns, only that of this assignment stays. If there are doubts about any mark,
+//! one more column has them.
 //!
-//! The text is always UTF-8, which both platforms expect. It keeps the byte order mark of the list, which Excel needs.
+//! The text is always UTF-8, which the platforms expect. It keeps the byte order mark of the list, which Excel needs.
 
-use recraft_i18n::punctuation::signs;
+use recraft_i18n::punctuation::{signs, two_sentences, with_colon};
 use recraft_i18n::{t, tn};
 
 use crate::class::BOM;
+use crate::platform::{Heading, Maximum, POINTS_GRADE, Platform, REMARKS, read_points};
 use crate::scale::Scale;
-use crate::table::{Points, one_line, points, points_possible, points_possible_in_class};
-use crate::{ClassList, ClassMarks, Course, Student};
+use crate::table::one_line;
+use crate::{ClassList, ClassMarks, Course, Points, Student, Worth, counting, remarks};
 
-/// The head of the column for the grade in a worksheet of Moodle, in several languages.
-const GRADES: [&str; 7] = ["Grade", "Calificación", "Bewertung", "Note", "Nota", "Valutazione", "Cijfer"];
-/// What the head of the column with the maximum contains.
-const MAXIMUMS: [&str; 4] = ["max", "máx", "best", "massim"];
-/// How the heads in the export of a Moodle gradebook end if the column has letters or percentages.
-const NO_POINTS: [&str; 4] = ["(Letter)", "(Percentage)", "(Letra)", "(Porcentaje)"];
-/// The same for a column with points, or with the words of a scale.
-const REAL: &str = "(Real)";
 /// The remark names at most this many students.
 const NAMES_MAX: usize = 10;
 
@@ -50,7 +41,7 @@ recraft_sim::codec_of_record!(Gradebook { text, column, columns, steps, can_be_u
 pub struct Filling<'a> {
     /// The head of the column for the points.
     pub column: Option<&'a str>,
-    pub worth: Points,
+    pub worth: Worth,
     /// For each of the [steps](Gradebook::steps) of a scale: the percentage of the points from which a student gets it.
     pub thresholds: &'a [u32],
 }
@@ -68,7 +59,8 @@ struct Column<'a> {
 pub fn gradebook(course: &Course, marks: &ClassMarks, class: &ClassList, filling: Filling<'_>) -> Gradebook {
     let title = if let [only] = &course[..] { &*only.title } else { "ReCraft Lab" };
     let place = known_column(class, title, filling.column);
-    let head = place.map_or(filling.column.unwrap_or(title), |place| &class.head[place]).to_owned();
+    let head = place
+        .map_or_else(|| new_head(class, filling.column.unwrap_or(title)), |place| class.head[place].clone());
     let mut book = Gradebook { column: head.clone(), columns: columns(class, title), ..Gradebook::default() };
     let column = Column { class, head, place };
     let scale = place.and_then(|place| Scale::of(class, place));
@@ -86,19 +78,16 @@ pub fn gradebook(course: &Course, marks: &ClassMarks, class: &ClassList, filling
         return Gradebook { remark, ..book };
     }
 
-    let out_of = points_possible_in_class(course, marks, filling.worth);
+    let out_of = filling.worth.possible_in_class(course, marks);
+    let maximum = column.maximum().unwrap_or_else(|| Maximum { written: out_of.to_string(), points: out_of });
     let mut grades = vec![None; class.rows.len()];
     for student in marks.students.iter().filter(|student| student.has_work()) {
-        let Some(row) = student.row else { continue };
-        let own = points(student, filling.worth);
+        let (Some(row), Some(own)) = (student.row, filling.worth.earned(student)) else { continue };
         // A student of another edition can have another number of questions, so each one is scaled by the own maximum.
-        let possible = points_possible(course, student, filling.worth);
+        let possible = filling.worth.possible(course, student);
         grades[row] = match &scale {
             Some(scale) => scale.word(filling.thresholds, own, possible).cloned(),
-            None => {
-                let maximum = column.maximum(&class.rows[row]).unwrap_or_else(|| Maximum::whole(out_of));
-                Some(maximum.share(own, possible))
-            }
+            None => Some(maximum.share(own, possible)),
         };
     }
 
@@ -114,7 +103,8 @@ pub fn gradebook(course: &Course, marks: &ClassMarks, class: &ClassList, filling
         book.remark.push_str(signs().space);
         book.remark += Scale::warning_of_list();
     }
-    let Csv { text, formulas } = column.write(&grades, out_of);
+    let doubts = Doubts::of(course, marks, class);
+    let Csv { text, formulas } = column.write(&grades, doubts.as_ref(), out_of);
     if formulas > 0 {
         book.remark.push_str(signs().space);
         book.remark += &tn!(
@@ -127,10 +117,44 @@ pub fn gradebook(course: &Course, marks: &ClassMarks, class: &ClassList, filling
         book.remark.push_str(signs().space);
         book.remark += &warning;
     }
+    if doubts.is_some() {
+        book.remark.push_str(signs().space);
+        book.remark += t!("One more column has remarks for you. Check them, and do not import that column.");
+    }
     Gradebook { text: Some(text), ..book }
 }
 
-/// Names the students who have handed in work, but have no row for their mark. The gradebook itself cannot show them.
+/// The column with everything that the teacher should check.
+struct Doubts {
+    /// It also has the doubts that belong to no row.
+    head: String,
+    cells: Vec<String>,
+}
+
+impl Doubts {
+    /// `None` if there are none.
+    fn of(course: &Course, marks: &ClassMarks, class: &ClassList) -> Option<Self> {
+        let mut cells = vec![String::new(); class.rows.len()];
+        let mut general = counting::warnings(course, marks);
+        for student in &marks.students {
+            let doubts = one_line(&remarks::doubts(course, marks, student).join(signs().space), usize::MAX);
+            match student.row {
+                Some(row) => cells[row] = doubts,
+                None => general.push(with_colon(one_line(&student.name, 60), doubts)),
+            }
+        }
+        if general.is_empty() && cells.iter().all(String::is_empty) {
+            return None;
+        }
+        // Canvas ignores a column whose heading has these words. It would take any other one for a new assignment.
+        let ignored =
+            if matches!(class.platform, Platform::Canvas { .. }) { " (no Final Grade)" } else { "" };
+        general.insert(0, format!("{REMARKS}{}{ignored}", t!("remarks")));
+        Some(Self { head: general.join(" · "), cells })
+    }
+}
+
+/// Names the students who have handed in work, but have no row for their mark.
 fn unlisted(marks: &ClassMarks) -> Option<String> {
     let is_unlisted = |student: &&Student| student.has_work() && student.row.is_none() && !student.is_unclear;
     let students: Vec<&Student> = marks.students.iter().filter(is_unlisted).collect();
@@ -152,14 +176,27 @@ fn unlisted(marks: &ClassMarks) -> Option<String> {
 
 /// The heads of the columns that can get the marks.
 fn columns(class: &ClassList, title: &str) -> Vec<String> {
-    let first = class.canvas_width().unwrap_or(0);
+    let offered = match class.platform {
+        // Moodle reads no other column, and no new one.
+        Platform::Worksheet { grade } => return vec![class.head[grade].clone()],
+        Platform::Canvas { width } => width..class.head.len(),
+        Platform::Brightspace => 0..class.head.len() - 1,
+        Platform::Other => 0..class.head.len(),
+    };
     let is_free = |place: &usize| !class.names.contains(place) && !class.head[*place].is_empty();
-    let mut columns: Vec<String> =
-        (first..class.head.len()).filter(is_free).map(|place| class.head[place].clone()).collect();
-    if !columns.iter().any(|head| head == title) {
-        columns.push(title.to_owned());
+    let mut columns: Vec<String> = offered.filter(is_free).map(|place| class.head[place].clone()).collect();
+    if known_column(class, title, None).is_none() {
+        columns.push(new_head(class, title));
     }
     columns
+}
+
+fn new_head(class: &ClassList, title: &str) -> String {
+    if class.platform == Platform::Brightspace && !title.ends_with(POINTS_GRADE) {
+        format!("{title}{POINTS_GRADE}")
+    } else {
+        title.to_owned()
+    }
 }
 
 #[derive(Default)]
@@ -170,66 +207,81 @@ struct Csv {
 }
 
 impl Column<'_> {
-    /// The export of a Moodle gradebook names neither the words of a scale nor the limits of its letters.
+    /// Whether its heading or its cells show letters, words or percentages. An export names neither the words of a scale nor the
+    /// limits of its letters.
     fn has_no_points(&self) -> bool {
         let Some(place) = self.place else { return false };
-        let has_words = || {
-            self.class
-                .rows
-                .iter()
-                .filter_map(|row| row.get(place))
-                .any(|cell| cell.contains(char::is_alphabetic))
-        };
-        NO_POINTS.iter().any(|end| self.head.ends_with(end)) || (self.head.ends_with(REAL) && has_words())
+        if Heading::read(&self.head).has_no_points {
+            return true;
+        }
+        let cells = || self.class.rows.iter().filter_map(|row| row.get(place));
+        // Beside points, a word can say that a student is excused.
+        self.maximum().is_none()
+            && cells().any(|cell| cell.contains(|c: char| c.is_alphabetic() || c == '%'))
+            && cells().all(|cell| read_points(cell).is_none())
     }
 
-    /// The most points that the student in this row can have.
-    fn maximum(&self, row: &[String]) -> Option<Maximum> {
+    /// The full marks of the column, if the list states them.
+    fn maximum(&self) -> Option<Maximum> {
         let place = self.place?;
         if let Some(possible) = &self.class.possible {
-            return Maximum::read(possible.get(place)?);
+            Maximum::read(possible.get(place)?)
+        } else if self.class.platform == (Platform::Worksheet { grade: place }) {
+            Maximum::read(&self.class.rows[0][place + 1])
+        } else {
+            Heading::read(&self.head).maximum
         }
-        let next_head = self.class.head.get(place + 1)?.to_lowercase();
-        if !MAXIMUMS.iter().any(|word| next_head.contains(word)) {
-            return None;
-        }
-        Maximum::read(row.get(place + 1)?)
     }
 
-    fn remark(&self, out_of: u32) -> String {
+    fn remark(&self, out_of: Points) -> String {
         let column = one_line(&self.head, 60);
-        match (self.place, self.maximum(&self.class.rows[0])) {
-            (_, Some(Maximum { written: maximum, .. })) => {
-                t!(
-                    "The points go to the column “{column}”. Full marks are its maximum, {maximum}.",
-                    column,
-                    maximum
-                )
-            }
-            (Some(_), None) => {
-                t!("The points go to the column “{column}”. Full marks are {out_of}.", column, out_of)
-            }
-            (None, _) => {
-                t!("The points go to the new column “{column}”. Full marks are {out_of}.", column, out_of)
-            }
+        if let Some(Maximum { written: maximum, .. }) = self.maximum() {
+            return t!(
+                "The points go to the column “{column}”. Full marks are its maximum, {maximum}.",
+                column,
+                maximum
+            );
         }
+        let target = if self.place.is_some() {
+            t!("The points go to the column “{column}”.", column)
+        } else {
+            t!("The points go to the new column “{column}”.", column)
+        };
+        let out_of = out_of.to_string();
+        two_sentences(
+            target,
+            t!(
+                "They are not scaled, because the lab finds no maximum for it. Full marks are {out_of}.",
+                out_of
+            ),
+        )
     }
 
     /// The class list with a grade for some of its rows.
-    fn write(&self, grades: &[Option<String>], out_of: u32) -> Csv {
+    fn write(&self, grades: &[Option<String>], doubts: Option<&Doubts>, out_of: Points) -> Csv {
         let class = self.class;
-        let widest = || class.rows.iter().map(|row| row.len()).chain([class.head.len()]).max().unwrap_or(0);
-        let width = class.canvas_width().unwrap_or_else(widest);
-        // A new column follows those that stay, and so does the assignment of Canvas.
+        // These columns stay. New ones follow them, and so does the assignment of Canvas.
+        let width = match class.platform {
+            Platform::Canvas { width } => width,
+            Platform::Brightspace => class.head.len() - 1,
+            Platform::Worksheet { .. } | Platform::Other => {
+                class.rows.iter().map(|row| row.len()).fold(class.head.len(), usize::max)
+            }
+        };
         let new_place = self.place.map_or(width, |place| place.min(width));
         let mut csv = Csv::default();
-        let mut add_line = |row: &[String], grade: Option<&String>| {
+        let mut add_line = |row: &[String], grade: Option<&String>, doubt: Option<&str>| {
             let mut cells: Vec<&str> = row.iter().take(width).map(String::as_str).collect();
             cells.resize(width.max(new_place + 1), "");
             cells[new_place] = grade.or_else(|| row.get(self.place?)).map_or("", String::as_str);
+            let doubt_column = doubt.map(|_| cells.len());
+            cells.extend(doubt);
+            if class.platform == Platform::Brightspace {
+                cells.push(&row[width]);
+            }
             let mut line = Vec::new();
             for (place, cell) in cells.into_iter().enumerate() {
-                if is_formula(cell, class.names.contains(&place)) {
+                if is_formula(cell, class.names.contains(&place) || doubt_column == Some(place)) {
                     csv.formulas += 1;
                     line.push(quoted(&format!("'{cell}")));
                 } else {
@@ -238,13 +290,13 @@ impl Column<'_> {
             }
             csv.text += &(line.join(",") + "\r\n");
         };
-        add_line(&class.head, Some(&self.head));
+        add_line(&class.head, Some(&self.head), doubts.map(|doubts| doubts.head.as_str()));
         if let Some(row) = &class.possible {
-            let missing_maximum = self.maximum(row).is_none().then(|| out_of.to_string());
-            add_line(row, missing_maximum.as_ref());
+            let missing_maximum = self.maximum().is_none().then(|| out_of.to_string());
+            add_line(row, missing_maximum.as_ref(), doubts.map(|_| ""));
         }
-        for (row, grade) in class.rows.iter().zip(grades) {
-            add_line(&row.written, grade.as_ref());
+        for (index, (row, grade)) in class.rows.iter().zip(grades).enumerate() {
+            add_line(&row.written, grade.as_ref(), doubts.map(|doubts| doubts.cells[index].as_str()));
         }
         // Moodle removes the mark. Canvas finds `Student` after it, but not `LastName`.
         if class.has_bom && !csv.text.is_ascii() && !csv.text.starts_with("LastName,") {
@@ -256,53 +308,12 @@ impl Column<'_> {
 
 /// The column for the points, if the table has it.
 fn known_column(class: &ClassList, title: &str, column: Option<&str>) -> Option<usize> {
+    if let (Platform::Worksheet { grade }, None) = (class.platform, column) {
+        return Some(grade);
+    }
     let wanted = column.unwrap_or(title).to_lowercase();
-    let find = |is_it: &dyn Fn(&str) -> bool| class.head.iter().position(|head| is_it(head));
-    // Canvas writes the number of an assignment after its title.
-    let is_numbered = |head: &str| {
-        let number = || {
-            head.to_lowercase()
-                .strip_prefix(&wanted)?
-                .strip_prefix(" (")?
-                .strip_suffix(')')?
-                .parse::<u64>()
-                .ok()
-        };
-        number().is_some()
-    };
-    let is_grade = |head: &str| column.is_none() && class.is_worksheet() && GRADES.contains(&head);
-    find(&|head| head.to_lowercase() == wanted).or_else(|| find(&is_numbered)).or_else(|| find(&is_grade))
-}
-
-/// The full marks of a column.
-struct Maximum {
-    /// As the table writes them.
-    written: String,
-    hundredths: u64,
-}
-
-impl Maximum {
-    fn whole(points: u32) -> Self {
-        Self { written: points.to_string(), hundredths: u64::from(points) * 100 }
-    }
-
-    fn read(written: &str) -> Option<Self> {
-        let (whole, part) = written.rsplit_once(['.', ',']).unwrap_or((written, ""));
-        let whole: u32 = whole.replace(['.', ','], "").parse().ok()?;
-        let hundredths = u64::from(whole) * 100 + format!("{part}00").get(..2)?.parse::<u64>().ok()?;
-        (1..=100_000_000).contains(&hundredths).then(|| Self { written: written.to_owned(), hundredths })
-    }
-
-    /// The grade for so many points, rounded to hundredths. It has the decimal mark of the table.
-    fn share(&self, points: u32, out_of: u32) -> String {
-        let out_of = u128::from(out_of.max(1));
-        let hundredths = (u128::from(points) * u128::from(self.hundredths) + out_of / 2) / out_of;
-        let decimal_mark = if self.written.contains(',') { ',' } else { '.' };
-        match (hundredths / 100, hundredths % 100) {
-            (whole, 0) => whole.to_string(),
-            (whole, part) => format!("{whole}{decimal_mark}{part:02}"),
-        }
-    }
+    let by_head = class.head.iter().position(|head| head.to_lowercase() == wanted);
+    by_head.or_else(|| class.head.iter().position(|head| Heading::read(head).title.to_lowercase() == wanted))
 }
 
 /// Whether a spreadsheet would calculate this cell. Other signs than `=` count only in a name, because Moodle writes `-` into

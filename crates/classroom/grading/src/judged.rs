@@ -22,6 +22,8 @@ const STEP_US: u64 = 1_000_000;
 /// Something that must be judged.
 pub(crate) struct Job {
     pub(crate) student: usize,
+    /// The number of the hand-in among those of the student.
+    pub(crate) hand_in: usize,
     pub(crate) assignment: usize,
     pub(crate) done: Done,
 }
@@ -91,8 +93,10 @@ fn judge_quiz(templates: &[(String, String)], answers: &[Practised]) -> Judged {
             Some(question) => {
                 let is_right = own.answer == Some(question.right as u32);
                 let choice = own.answer.and_then(|answer| question.choices.get(answer as usize));
-                chosen[place] =
-                    choice.map(|choice| Chosen { text: tally::of_quiz(choice, is_right), is_right });
+                // Skipping is final, so another hand-in cannot fill this gap.
+                let text =
+                    choice.map_or(tally::no_answer().into(), |choice| tally::of_quiz(choice, is_right));
+                chosen[place] = Some(Chosen { text, is_right });
             }
             None => foreign += 1,
         }

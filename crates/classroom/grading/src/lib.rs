@@ -10,6 +10,7 @@
 //! One bad file never costs another student the mark: whatever cannot be read is a remark. Each run has a limit, which is
 //! a number of events and not a time, so all machines give the same marks.
 
+mod answers;
 mod class;
 pub mod counting;
 mod course;
@@ -19,9 +20,13 @@ mod gradebook;
 #[cfg(feature = "files")]
 mod json;
 mod judged;
+mod lookup;
 mod names;
 mod owner;
+mod platform;
+mod points;
 mod reading;
+mod remarks;
 mod scale;
 mod students;
 pub mod table;
@@ -34,9 +39,9 @@ pub use gradebook::{Filling, Gradebook, gradebook};
 #[cfg(feature = "files")]
 pub use json::{json, json_of_one};
 pub use judged::EVENTS_MAX;
-pub use owner::Unclear;
+pub use points::{Points, Worth};
 pub use reading::Reading;
-pub use students::{ClassMarks, EqualRuns, Student, StudentMark};
+pub use students::{ClassMarks, EqualRuns, Student, StudentMark, Unclear};
 
 /// How the host follows and stops the work.
 #[derive(Clone, Copy, Debug)]
@@ -49,22 +54,25 @@ pub struct Host {
     pub tells: fn(usize, usize),
 }
 
-/// The students of a class, and what the teacher has decided.
-#[derive(Clone, Copy, Debug)]
+/// What the teacher knows besides the hand-ins, and has decided.
+#[derive(Clone, Copy, Debug, Default)]
 pub struct Class<'a> {
-    pub list: &'a ClassList,
-    /// For each [unclear case](ClassMarks::unclear): the place of the teacher's choice.
-    pub chosen: &'a [Option<u32>],
+    pub list: Option<&'a ClassList>,
+    /// The [text](Unclear::what) of each decided case, with the index of the teacher's choice. More hand-ins can change the order
+    /// of the cases, so their numbers would not do.
+    pub chosen: &'a [(String, u32)],
+    /// The names of works, each with the title that remarks use instead.
+    pub titles: &'a [(String, String)],
 }
 
 /// Gives the marks. Students are in the order of the class list, and then in that of their names. Unclear hand-ins come first.
 #[must_use]
-pub fn grade(course: &Course, mut found: Vec<Found>, class: Option<Class<'_>>, host: Host) -> ClassMarks {
+pub fn grade(course: &Course, mut found: Vec<Found>, class: Class<'_>, host: Host) -> ClassMarks {
     for hand_in in found.iter_mut().filter_map(|found| found.what.as_mut().ok()) {
         hand_in.id = recraft_i18n::full_width::narrowed(&hand_in.id);
     }
     let (mut marks, jobs) = students::assign_hand_ins(course, found, class);
     let verdicts = judged::judge_all(course, &jobs, host);
-    students::add_verdicts(course, &mut marks, &jobs, verdicts);
+    students::add_verdicts(course, &mut marks, &jobs, verdicts, class);
     marks
 }

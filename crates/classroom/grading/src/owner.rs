@@ -1,31 +1,20 @@
 //! Whose hand-in it is. Number, name, sender and folder must agree. Otherwise the case is unclear, and the teacher decides.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use recraft_i18n::punctuation::signs;
 use recraft_i18n::t;
-use recraft_protocol::table::{SmallSet, Table};
-use recraft_sim::codec_of_record;
+use recraft_protocol::table::SmallSet;
 
+use crate::Found;
+use crate::lookup::Lookup;
 use crate::names::{are_alike, contradict};
 use crate::table::one_line;
-use crate::{ClassList, Found};
 
 /// A folder or a sender with the codes of more students belongs to none of them.
 const OWN_NAMES_MAX: usize = 3;
 /// The teacher chooses among so many students.
 const CHOICES_MAX: usize = 8;
-
-/// A hand-in that can belong to several students.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unclear {
-    /// The file, and what does not fit.
-    pub what: String,
-    /// Who can get it. There are none without a class list.
-    pub choices: Vec<String>,
-    /// What the teacher has chosen.
-    pub chosen: Option<u32>,
-}
-
-codec_of_record!(Unclear { what, choices, chosen });
 
 pub(crate) enum Owner {
     /// A line of the class list.
@@ -51,7 +40,7 @@ impl Doubt {
     }
 
     /// What the teacher can choose, with the lines that then get the hand-in.
-    pub(crate) fn choices(&self, class: &ClassList) -> Vec<(String, Vec<usize>)> {
+    pub(crate) fn choices(&self, class: &Lookup<'_>) -> Vec<(String, Vec<usize>)> {
         let team = self.is_of_team.then(|| (t!("All of them").to_owned(), self.rows.clone()));
         let one = |&row: &usize| (one_line(&class.full_name(row), 60), vec![row]);
         team.into_iter()
@@ -86,25 +75,25 @@ fn parts(place: &str) -> impl Iterator<Item = (&str, &str)> {
 
 /// What all hand-ins together say about their owners.
 pub(crate) struct Owners<'a> {
-    class: Option<&'a ClassList>,
+    class: Option<&'a Lookup<'a>>,
     /// The typed names in each folder and file, and of each sender.
-    names: Table<String, SmallSet<String>>,
+    names: BTreeMap<String, BTreeSet<String>>,
     /// The first name that was typed with each number.
-    first_names: Table<String, String>,
+    first_names: BTreeMap<String, String>,
     /// The students whose own number or mail address stands in a hand-in.
     claimed: SmallSet<usize>,
 }
 
 impl<'a> Owners<'a> {
-    pub(crate) fn new(all: &[Found], class: Option<&'a ClassList>) -> Self {
+    pub(crate) fn new(all: &[Found], class: Option<&'a Lookup<'a>>) -> Self {
         let mut owners =
-            Self { class, names: Table::new(), first_names: Table::new(), claimed: SmallSet::new() };
+            Self { class, names: BTreeMap::new(), first_names: BTreeMap::new(), claimed: SmallSet::new() };
         for found in all.iter().filter(|found| found.what.is_ok()) {
             let (name, id) = typed(found);
             for path in parts(&found.place).map(|(path, _)| path).chain([&*found.sender]) {
-                owners.names.or_default(path.to_owned()).insert(name.to_lowercase());
+                owners.names.entry(path.to_owned()).or_default().insert(name.to_lowercase());
             }
-            owners.first_names.or_insert_with(id.to_lowercase(), || name);
+            owners.first_names.entry(id.to_lowercase()).or_insert(name);
             if let Some(class) = class {
                 for row in class.with_id(id) {
                     owners.claimed.insert(row);
@@ -115,7 +104,7 @@ impl<'a> Owners<'a> {
     }
 
     fn is_personal(&self, path: &str) -> bool {
-        self.names.get(&path.to_owned()).is_none_or(|names| names.len() <= OWN_NAMES_MAX)
+        self.names.get(path).is_none_or(|names| names.len() <= OWN_NAMES_MAX)
     }
 
     pub(crate) fn of(&self, found: &Found) -> Owner {
@@ -143,7 +132,7 @@ impl<'a> Owners<'a> {
     }
 
     /// The students whom the folder or the name of a file names. Moodle's folder counts first, because students cannot choose it.
-    fn by_place(&self, class: &ClassList, place: &str) -> Vec<usize> {
+    fn by_place(&self, class: &Lookup<'_>, place: &str) -> Vec<usize> {
         if let Some((name, number)) = parts(place).find_map(|(_, part)| in_moodle(part)) {
             let rows = class.with_participant(number);
             return if rows.is_empty() { class.with_name(name) } else { rows };
@@ -157,7 +146,7 @@ impl<'a> Owners<'a> {
 
     /// What does not fit if the folder is not exactly that of a listed student, as with a list of last names. A part of a name is
     /// too little to give a student the points. But it is enough to doubt that they belong to the student who is typed.
-    fn in_other_folder(&self, class: &ClassList, found: &Found, typed_rows: &[usize]) -> Option<Doubt> {
+    fn in_other_folder(&self, class: &Lookup<'_>, found: &Found, typed_rows: &[usize]) -> Option<Doubt> {
         let (name, _) = typed(found);
         if name.is_empty() {
             return None;
@@ -186,7 +175,7 @@ impl<'a> Owners<'a> {
 
     /// Four signs can each name some students: the typed number, the typed name, the sender and the place. A sign that names
     /// nobody says nothing. A student gets the hand-in only as the single one whom all other signs name.
-    fn in_list(&self, class: &ClassList, found: &Found) -> Owner {
+    fn in_list(&self, class: &Lookup<'_>, found: &Found) -> Owner {
         let (name, id) = typed(found);
         let by_id = class.with_id(id);
         let by_name = class.with_name(&name);
@@ -210,7 +199,7 @@ impl<'a> Owners<'a> {
             return Owner::Unlisted;
         }
         // A name that is only similar finds no student, but it can speak for or against one.
-        let by_name = if is_exact || class.names.is_empty() { by_name } else { class.like_name(&name) };
+        let by_name = if is_exact || class.list.names.is_empty() { by_name } else { class.like_name(&name) };
         let signs = [&by_id[..], &by_name, &by_sender, &by_place];
         let agree = |signs: &[&[usize]]| -> Vec<usize> {
             let is_in_all = |row: &usize| signs.iter().all(|rows| rows.is_empty() || rows.contains(row));
@@ -221,11 +210,11 @@ impl<'a> Owners<'a> {
         };
         // A student types name and number, and can type those of anybody. The sender and the place come from elsewhere.
         let is_confirmed = !by_sender.is_empty() || !by_place.is_empty();
-        let has_unknown_name = by_name.is_empty() && !name.is_empty() && !class.names.is_empty();
+        let has_unknown_name = by_name.is_empty() && !name.is_empty() && !class.list.names.is_empty();
         let name = one_line(&name, 60);
         let of = |rows: &[usize]| names(class, rows);
         let why = match agree(&signs)[..] {
-            [row] if has_unknown_name && !is_confirmed && !are_alike(&class.name(row), &name) => {
+            [row] if has_unknown_name && !is_confirmed && !are_alike(&class.list.name(row), &name) => {
                 t!(
                     "The number belongs to {listed}, but the name is “{typed}”.",
                     listed = of(&by_id),
@@ -263,7 +252,7 @@ impl<'a> Owners<'a> {
     }
 }
 
-fn names(class: &ClassList, rows: &[usize]) -> String {
+fn names(class: &Lookup<'_>, rows: &[usize]) -> String {
     rows.iter()
         .take(CHOICES_MAX)
         .map(|&row| one_line(&class.full_name(row), 60))
@@ -272,7 +261,7 @@ fn names(class: &ClassList, rows: &[usize]) -> String {
 }
 
 /// The students, if the typed numbers or names are those of several.
-fn team(class: &ClassList, name: &str, id: &str) -> Option<Vec<usize>> {
+fn team(class: &Lookup<'_>, name: &str, id: &str) -> Option<Vec<usize>> {
     const BETWEEN: [char; 5] = [',', ';', '&', '+', '/'];
     let name =
         [" and ", " y ", " und ", " et "].iter().fold(name.to_owned(), |name, and| name.replace(and, ";"));

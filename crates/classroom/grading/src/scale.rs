@@ -7,12 +7,9 @@
 use recraft_i18n::punctuation::{signs, two_sentences};
 use recraft_i18n::t;
 
-use crate::ClassList;
+use crate::platform::{Maximum, Platform};
 use crate::table::one_line;
-
-/// The head of the column with the words, in several languages.
-const HEADS: [&str; 8] =
-    ["scale", "escala", "skala", "bewertungsskala", "barème", "échelle", "scala", "schaal"];
+use crate::{ClassList, Points};
 
 pub(crate) struct Scale {
     words: Vec<String>,
@@ -21,13 +18,12 @@ pub(crate) struct Scale {
 impl Scale {
     /// The scale of the grades in this column, if they have one.
     pub(crate) fn of(class: &ClassList, column: usize) -> Option<Self> {
-        let head = class.head.get(column + 1)?.to_lowercase();
-        let cell = class.rows[0].get(column + 1)?;
+        if class.platform != (Platform::Worksheet { grade: column }) {
+            return None;
+        }
+        let cell = &class.rows[0][column + 1];
         let words = words_in(cell);
-        // In any other language, not even the worksheet is known. There, all students have the same lines in this column.
-        let is_scale = (class.is_worksheet() && HEADS.contains(&&*head))
-            || (words.len() > 1 && class.rows.iter().all(|row| row.get(column + 1) == Some(cell)));
-        (is_scale && !words.is_empty()).then_some(Self { words })
+        (words.len() > 1 || Maximum::read(cell).is_none()).then_some(Self { words })
     }
 
     /// The words that need a threshold. The lowest of several words needs none.
@@ -43,9 +39,9 @@ impl Scale {
     }
 
     /// The word for so many points. Nothing is rounded. `None` below the threshold of a scale with one word.
-    pub(crate) fn word(&self, thresholds: &[u32], points: u32, out_of: u32) -> Option<&String> {
+    pub(crate) fn word(&self, thresholds: &[u32], points: Points, out_of: Points) -> Option<&String> {
         let is_reached =
-            |percent: u32| u64::from(points) * 100 >= u64::from(percent) * u64::from(out_of.max(1));
+            |percent: u32| points.hundredths * 100 >= u64::from(percent) * out_of.hundredths.max(1);
         let reached = self.steps().iter().zip(thresholds).rfind(|&(_, &percent)| is_reached(percent));
         match reached {
             Some((word, _)) => Some(word),
@@ -93,7 +89,7 @@ impl Scale {
 }
 
 /// The words in a cell. If it has several lines, spaces belong to the words.
-fn words_in(cell: &str) -> Vec<String> {
+pub(crate) fn words_in(cell: &str) -> Vec<String> {
     const BREAKS: [char; 3] = ['\n', '\r', '\t'];
     let cell = cell.trim();
     let parts: Vec<&str> =

@@ -1,6 +1,7 @@
 //! Who handed in what, and what each student has reached.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use recraft_i18n::punctuation::{signs, with_colon};
 use recraft_i18n::{t, tn};
@@ -8,12 +9,16 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_scenario::chapters::present_name;
 use recraft_scenario::task::Verdict;
-use recraft_share::hand_in::{Answer, HandIn};
-use recraft_sim::codec;
+use recraft_share::hand_in::Answer;
+use recraft_sim::order::Order;
+use recraft_sim::{codec, codec_of_record};
 
+use crate::answers::AnswerSheet;
+use crate::counting::assigned_works;
 use crate::course::{Assignment, Chosen, Course, assignment_of};
 use crate::judged::{Done, Job, Judged};
-use crate::owner::{Owner, Owners, Unclear, typed};
+use crate::lookup::Lookup;
+use crate::owner::{Owner, Owners, typed};
 use crate::table::one_line;
 use crate::{Class, Found};
 
@@ -25,8 +30,34 @@ const FRIENDS_MAX: usize = 3;
 pub struct ClassMarks {
     pub students: Vec<Student>,
     pub equal: Vec<EqualRuns>,
-    /// The hand-ins whose owner the teacher must choose, or has chosen.
+    /// The cases that the teacher must decide, or has decided.
     pub unclear: Vec<Unclear>,
+    /// The names of the works that every hand-in says were asked for. Empty if the hand-ins disagree.
+    pub assigned: Vec<String>,
+    /// The title of each work that was handed in but does not count, or else its name.
+    pub(crate) titles: Table<String, String>,
+}
+
+/// A hand-in that can belong to several students, or hand-ins that contradict each other.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unclear {
+    /// The files, and what does not fit.
+    pub what: String,
+    pub question: String,
+    /// There are none for the owner of a hand-in without a class list.
+    pub choices: Vec<String>,
+    /// What the teacher has chosen.
+    pub chosen: Option<u32>,
+}
+
+codec_of_record!(Unclear { what, question, choices, chosen });
+
+impl Unclear {
+    pub(crate) fn new(what: String, question: &str, choices: Vec<String>, class: Class<'_>) -> Self {
+        let decision = class.chosen.iter().find(|(case, _)| *case == what);
+        let chosen = decision.map(|&(_, choice)| choice).filter(|&choice| (choice as usize) < choices.len());
+        Self { what, question: question.into(), choices, chosen }
+    }
 }
 
 /// Students who handed in the same run of a task, the same quiz, or the same game of a level.
@@ -46,14 +77,19 @@ pub struct Student {
     pub files: Vec<String>,
     /// What the student reached in each assignment.
     pub marks: Vec<StudentMark>,
-    /// What the teacher should know about the student's files.
-    pub remarks: Vec<String>,
+    /// What the teacher should check in the student's files.
+    pub(crate) doubts: Vec<String>,
+    /// The file of each hand-in that could be read.
+    pub(crate) hand_ins: Vec<String>,
+    pub(crate) sheets: Vec<AnswerSheet>,
     /// The names of the lessons, tasks and quizzes that the student has handed in, but that do not count.
     pub(crate) other_works: SmallSet<String>,
     /// The line in the class list.
     pub row: Option<usize>,
-    /// Whether this is only a hand-in whose owner is unclear. It gives no points yet.
+    /// Whether the row gives no points yet: its owner is unclear, or its hand-ins contradict each other.
     pub is_unclear: bool,
+    /// Whether it is the latter.
+    pub(crate) has_conflict: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -63,8 +99,10 @@ pub struct StudentMark {
     pub runs: usize,
     /// Runs with too many events, which were not played to their end.
     pub endless: usize,
-    /// Whether the student has handed in several different sets of answers to a lesson. The best one counts.
-    pub(crate) has_other_answers: bool,
+    /// Whether a hand-in of the student names this work, even if it has nothing in it.
+    pub(crate) is_handed_in: bool,
+    /// How many other students have handed in the same run.
+    pub(crate) equal_runs: usize,
     /// The number of right answers, if the student answered any question.
     pub right: Option<usize>,
     /// The number of questions in the student's edition. Without a choice, it is that of the [class](ClassMarks::edition).
@@ -99,33 +137,18 @@ impl StudentMark {
         self.verdict.as_ref().is_some_and(Verdict::is_solved)
     }
 
-    /// The larger share of right answers is better, because editions can differ in their number of questions.
-    fn keep_best(&mut self, assignment: &Assignment, edition: Option<Edition>, chosen: Vec<Option<Chosen>>) {
-        let right = chosen.iter().flatten().filter(|chosen| chosen.is_right).count();
-        let questions = assignment.questions(edition);
-        if self.right.is_none_or(|best| (right * self.questions, right) > (best * questions, best)) {
-            self.right = Some(right);
-            self.questions = questions;
-            self.edition = edition;
-            self.chosen = chosen;
-        }
-    }
-
-    fn answer(&mut self, assignment: &Assignment, answers: &[Answer]) {
-        if answers.iter().all(|answer| *answer == Answer::Nothing) {
-            return;
-        }
-        let chosen = assignment.choices(answers);
-        // The second hand-in can be that of another person with the same name.
-        self.has_other_answers |= self.right.is_some() && chosen != self.chosen;
-        self.keep_best(assignment, assignment.edition_of(answers), chosen);
+    /// Keeps what these answers have besides their choices.
+    fn note_seed_and_words(&mut self, assignment: &Assignment, answers: &[Answer]) {
         if let Some(seed) = assignment.drawn_seed(answers) {
             self.seeds.insert(seed);
         }
-        self.words.extend(answers.iter().filter_map(|answer| match answer {
-            Answer::Words(words) => Some(words.clone()),
-            _ => None,
-        }));
+        for answer in answers {
+            if let Answer::Words(words) = answer
+                && !self.words.contains(words)
+            {
+                self.words.push(words.clone());
+            }
+        }
     }
 }
 
@@ -142,51 +165,38 @@ enum Identity {
 /// The marks so far, and the runs that must be judged.
 struct Register<'a> {
     course: &'a Course,
-    class: Option<Class<'a>>,
+    class: Class<'a>,
     marks: ClassMarks,
     jobs: Vec<Job>,
-    known: Table<Identity, usize>,
-    /// The lines of the class list to which an unclear hand-in can belong, with its file.
-    possible_owners: Vec<(usize, String)>,
+    known: BTreeMap<Identity, usize>,
 }
 
 /// Finds out who is who, and which runs must be judged.
 pub(crate) fn assign_hand_ins(
     course: &Course,
     found: Vec<Found>,
-    class: Option<Class<'_>>,
+    class: Class<'_>,
 ) -> (ClassMarks, Vec<Job>) {
-    let owners = Owners::new(&found, class.map(|class| class.list));
-    let mut register = Register {
-        course,
-        class,
-        marks: ClassMarks::default(),
-        jobs: Vec::new(),
-        known: Table::new(),
-        possible_owners: Vec::new(),
-    };
+    let lookup = class.list.map(Lookup::new);
+    let owners = Owners::new(&found, lookup.as_ref());
+    let marks = ClassMarks { assigned: assigned_works(&found), ..ClassMarks::default() };
+    let mut register = Register { course, class, marks, jobs: Vec::new(), known: BTreeMap::new() };
     for found in found {
-        for student in register.students_of(&found, owners.of(&found)) {
+        for student in register.students_of(&found, owners.of(&found), lookup.as_ref()) {
             register.add(student, found.clone());
         }
     }
-    for row in 0..class.map_or(0, |class| class.list.rows.len()) {
-        let student = register.student(Identity::Row(row), "");
-        let own = &mut register.marks.students[student];
-        let files = register.possible_owners.iter().filter(|(other, _)| *other == row);
-        own.remarks.extend(files.map(|(_, file)| t!("Unclear: {file} may belong to this student.", file)));
-        if own.files.is_empty() && own.remarks.is_empty() {
-            own.remarks.push(t!("No hand-in.").to_owned());
-        }
+    for row in 0..class.list.map_or(0, |list| list.rows.len()) {
+        register.student(Identity::Row(row), "");
     }
     for student in &mut register.marks.students {
         let mut said = SmallSet::new();
-        student.remarks.retain(|remark| said.insert(remark.clone()));
+        student.doubts.retain(|remark| said.insert(remark.clone()));
         // Nothing shows that these are not two people.
         if student.id.is_empty() && student.row.is_none() && student.files.len() > 1 {
             let files = student.files.join(signs().list);
             student
-                .remarks
+                .doubts
                 .push(t!("Several files have this name: {files}. Are they from one student?", files));
         }
     }
@@ -198,9 +208,8 @@ impl Register<'_> {
     fn student(&mut self, identity: Identity, name: &str) -> usize {
         let row = if let Identity::Row(row) = identity { Some(row) } else { None };
         let students = &mut self.marks.students;
-        *self.known.or_insert_with(identity, || {
-            let name =
-                self.class.zip(row).map_or_else(|| name.to_owned(), |(class, row)| class.list.name(row));
+        *self.known.entry(identity).or_insert_with(|| {
+            let name = self.class.list.zip(row).map_or_else(|| name.to_owned(), |(list, row)| list.name(row));
             students.push(Student {
                 name,
                 row,
@@ -212,7 +221,7 @@ impl Register<'_> {
     }
 
     /// The students who get a hand-in.
-    fn students_of(&mut self, found: &Found, owner: Owner) -> Vec<usize> {
+    fn students_of(&mut self, found: &Found, owner: Owner, lookup: Option<&Lookup<'_>>) -> Vec<usize> {
         let (name, id) = typed(found);
         let name = if name.is_empty() { found.place.clone() } else { name };
         let doubt = match owner {
@@ -224,22 +233,25 @@ impl Register<'_> {
                     Identity::Id(id.to_lowercase())
                 };
                 let student = self.student(identity, &name);
-                if self.class.is_some() {
-                    self.marks.students[student].remarks.push(t!("Not in the class list.").into());
+                if lookup.is_some() {
+                    self.marks.students[student].doubts.push(t!("Not in the class list.").into());
                 }
                 return vec![student];
             }
             Owner::Unclear(doubt) => doubt,
         };
-        let case = self.marks.unclear.len();
         let (choices, mut rows): (Vec<_>, Vec<_>) =
-            self.class.iter().flat_map(|class| doubt.choices(class.list)).unzip();
-        let chosen = self
-            .class
-            .and_then(|class| *class.chosen.get(case)?)
-            .filter(|&place| (place as usize) < rows.len());
+            lookup.iter().flat_map(|lookup| doubt.choices(lookup)).unzip();
         let what = with_colon(one_line(&found.place, 200), one_line(&doubt.why, 400));
-        self.marks.unclear.push(Unclear { what, choices, chosen });
+        let question = if choices.is_empty() {
+            t!("With a class list, you can decide this here.")
+        } else {
+            t!("Who gets it?")
+        };
+        let unclear = Unclear::new(what, question, choices, self.class);
+        let chosen = unclear.chosen;
+        let case = self.marks.unclear.len();
+        self.marks.unclear.push(unclear);
         if let Some(chosen) = chosen {
             let students: Vec<usize> = rows
                 .swap_remove(chosen as usize)
@@ -248,16 +260,21 @@ impl Register<'_> {
                 .collect();
             for &student in &students {
                 self.marks.students[student]
-                    .remarks
+                    .doubts
                     .push(t!("You gave {file} to this student.", file = found.place));
             }
             return students;
         }
-        self.possible_owners.extend(doubt.rows.iter().map(|&row| (row, found.place.clone())));
+        for &row in &doubt.rows {
+            let possible = self.student(Identity::Row(row), "");
+            self.marks.students[possible]
+                .doubts
+                .push(t!("Unclear: {file} may belong to this student.", file = found.place));
+        }
         let student = self.student(Identity::Case(case), &name);
         let own = &mut self.marks.students[student];
         own.is_unclear = true;
-        own.remarks = vec![t!("Unclear: {why}", why = doubt.why)];
+        own.doubts = vec![t!("Unclear: {why}", why = doubt.why)];
         vec![student]
     }
 
@@ -265,17 +282,19 @@ impl Register<'_> {
         let own = &mut self.marks.students[student];
         let course = self.course;
         if !own.files.contains(&place) {
-            own.files.push(place);
+            own.files.push(place.clone());
         }
-        let hand_in = what.unwrap_or_else(|why| {
-            own.remarks.push(why.to_string());
-            HandIn::default()
-        });
+        let hand_in = match what {
+            Ok(hand_in) => hand_in,
+            Err(why) => return own.doubts.push(why.to_string()),
+        };
+        let number = own.hand_ins.len();
+        own.hand_ins.push(place);
         let id = hand_in.id.trim();
         if own.id.is_empty() {
             id.clone_into(&mut own.id);
         } else if !id.is_empty() && !id.eq_ignore_ascii_case(&own.id) {
-            own.remarks.push(t!(
+            own.doubts.push(t!(
                 "Hand-ins with this name have two numbers: {first} and {id}.",
                 first = own.id,
                 id
@@ -283,32 +302,54 @@ impl Register<'_> {
         }
         for work in hand_in.works {
             let Some(assignment) = assignment_of(course, &work.of, work.played.as_ref()) else {
-                own.remarks.push(t!("“{name}” is not one of these tasks.", name = work.of));
-                own.other_works.insert(present_name(&work.of));
+                let name = present_name(&work.of);
+                let title =
+                    self.class.titles.iter().find(|(known, _)| *known == name).map(|(_, title)| title);
+                self.marks.titles.insert(name.clone(), title.unwrap_or(&name).clone());
+                own.other_works.insert(name);
                 continue;
             };
-            own.marks[assignment].answer(&course[assignment], &work.answers);
+            let counted = &course[assignment];
+            own.marks[assignment].is_handed_in = true;
+            if work.answers.iter().any(|answer| *answer != Answer::Nothing) {
+                own.marks[assignment].note_seed_and_words(counted, &work.answers);
+                own.sheets.push(AnswerSheet {
+                    hand_in: number,
+                    assignment,
+                    edition: counted.edition_of(&work.answers),
+                    chosen: counted.choices(&work.answers),
+                });
+            }
+            let job = |done| Job { student, hand_in: number, assignment, done };
             if let Some(played) = work.played {
-                self.jobs.push(Job { student, assignment, done: Done::Run(Box::new(played)) });
+                self.jobs.push(job(Done::Run(Box::new(played))));
             } else if !work.practised.is_empty() {
-                self.jobs.push(Job { student, assignment, done: Done::Quiz(work.practised) });
+                self.jobs.push(job(Done::Quiz(work.practised)));
             }
         }
     }
 }
 
 /// Adds the verdicts to the marks, and finds equal runs.
-pub(crate) fn add_verdicts(course: &Course, marks: &mut ClassMarks, jobs: &[Job], verdicts: Vec<Judged>) {
+pub(crate) fn add_verdicts(
+    course: &Course,
+    marks: &mut ClassMarks,
+    jobs: &[Job],
+    verdicts: Vec<Judged>,
+    class: Class<'_>,
+) {
     let students = &mut marks.students;
     for (job, judged) in jobs.iter().zip(verdicts) {
-        let mark = &mut students[job.student].marks[job.assignment];
-        mark.runs += 1;
+        let Job { student, hand_in, assignment, .. } = *job;
+        let student = &mut students[student];
+        let mark = &mut student.marks[assignment];
+        mark.runs += usize::from(matches!(job.done, Done::Run(_)));
         match judged {
             Judged::Nothing => {}
             Judged::Endless => mark.endless += 1,
             Judged::Quiz { foreign, chosen } => {
-                mark.keep_best(&course[job.assignment], None, chosen);
                 mark.foreign = mark.foreign.max(foreign);
+                student.sheets.push(AnswerSheet { hand_in, assignment, edition: None, chosen });
             }
             Judged::Run(verdict) => {
                 let is_best = mark.verdict.as_ref().is_none_or(|best| rank(&verdict) > rank(best));
@@ -318,17 +359,22 @@ pub(crate) fn add_verdicts(course: &Course, marks: &mut ClassMarks, jobs: &[Job]
             }
         }
     }
-    marks.equal = equal_runs(course, jobs, students);
+    marks.unclear.extend(students.iter_mut().filter_map(|student| student.settle_answers(course, class)));
+    let mut equal = equal_runs(course, jobs);
     for assignment in 0..course.len() {
-        marks.equal.extend(equal_games(assignment, students));
+        equal.extend(equal_games(assignment, students).into_iter().map(|group| (assignment, group)));
+    }
+    for (assignment, group) in equal {
+        for &student in &group {
+            students[student].marks[assignment].equal_runs = group.len() - 1;
+        }
+        let names = group.iter().map(|&student| students[student].name.clone()).collect();
+        marks.equal.push(EqualRuns { assignment, names });
     }
     // Unclear hand-ins come first, then the class list, and then the other students by their names.
-    let mut sorted = Table::new();
-    for (place, student) in students.drain(..).enumerate() {
-        let row = (!student.is_unclear).then_some(student.row.unwrap_or(usize::MAX));
-        sorted.insert((row, student.name.to_lowercase(), place), student);
-    }
-    *students = sorted.values_mut().map(std::mem::take).collect();
+    students.order_by_key(|student| {
+        ((!student.is_unclear).then_some(student.row.unwrap_or(usize::MAX)), student.name.to_lowercase())
+    });
     for (place, assignment) in course.iter().enumerate() {
         // Only now is it known which edition most students used.
         let of_class = marks.edition(place);
@@ -344,9 +390,9 @@ fn rank(verdict: &Verdict) -> impl Ord + use<> {
     (verdict.is_solved(), verdict.reached.len(), Reverse(verdict.faults.len()), Reverse(verdict.actions))
 }
 
-/// The students who handed in the same run of the same task.
-fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<EqualRuns> {
-    let mut owners: Table<(usize, Vec<u8>), Vec<usize>> = Table::new();
+/// The groups of students who handed in the same run of the same task, each after the index of that task.
+fn equal_runs(course: &Course, jobs: &[Job]) -> Vec<(usize, Vec<usize>)> {
+    let mut owners: BTreeMap<(usize, Vec<u8>), SmallSet<usize>> = BTreeMap::new();
     for job in jobs {
         let judge = course[job.assignment].judge.as_ref();
         let own = match &job.done {
@@ -360,29 +406,28 @@ fn equal_runs(course: &Course, jobs: &[Job], students: &[Student]) -> Vec<EqualR
             Done::Quiz(answers) => answers.first().map(|first| codec::write(&first.seed)),
         };
         if let Some(run) = own {
-            let owners = owners.or_default((job.assignment, run));
-            if !owners.contains(&job.student) {
-                owners.push(job.student);
-            }
+            owners.entry((job.assignment, run)).or_default().insert(job.student);
         }
     }
-    let several = owners.iter().filter(|(_, owners)| owners.len() > 1);
-    let names = |owners: &[usize]| owners.iter().map(|&one| students[one].name.clone()).collect();
-    several.map(|(&(assignment, _), owners)| EqualRuns { assignment, names: names(owners) }).collect()
+    let several = owners.into_iter().filter(|(_, owners)| owners.len() > 1);
+    several.map(|((assignment, _), owners)| (assignment, owners.into_vec())).collect()
 }
 
 /// The students who handed in the same game of a level, although each one should have got another seed.
-fn equal_games(assignment: usize, students: &[Student]) -> Vec<EqualRuns> {
-    let mut owners: Table<u64, Vec<String>> = Table::new();
-    for student in students {
+fn equal_games(assignment: usize, students: &[Student]) -> Vec<Vec<usize>> {
+    let mut owners: Table<u64, Vec<usize>> = Table::new();
+    for (index, student) in students.iter().enumerate() {
         for &seed in student.marks[assignment].seeds.iter() {
-            owners.or_default(seed).push(student.name.clone());
+            owners.or_default(seed).push(index);
         }
     }
     let players = students.iter().filter(|student| student.marks[assignment].has_work()).count();
-    let is_of_class = |names: &[String]| names.len() > FRIENDS_MAX && 2 * names.len() > players;
-    let copied = owners.iter().filter(|(_, names)| names.len() > 1 && !is_of_class(names));
-    copied.map(|(_, names)| EqualRuns { assignment, names: names.clone() }).collect()
+    let is_of_class = |group: &[usize]| group.len() > FRIENDS_MAX && 2 * group.len() > players;
+    owners
+        .iter()
+        .map(|(_, group)| group.clone())
+        .filter(|group| group.len() > 1 && !is_of_class(group))
+        .collect()
 }
 
 impl ClassMarks {

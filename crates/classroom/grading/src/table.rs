@@ -1,23 +1,18 @@
 //! The marks as text for the terminal, and as CSV.
 
-use recraft_i18n::punctuation::{signs, with_colon};
+use recraft_i18n::punctuation::signs;
 use recraft_i18n::t;
 use recraft_i18n::wide::{columns, padding};
 
-use crate::{Assignment, ClassMarks, Course, EqualRuns, Student, StudentMark};
+use crate::{
+    Assignment, ClassMarks, Course, EqualRuns, Points, Student, StudentMark, Worth, counting, remarks,
+};
 
 /// The longest cells of the text table, in characters: the first columns, and the last one.
 const WIDTH_MAX: usize = 40;
 const REMARK_MAX: usize = 400;
 /// So many names stand in a remark about equal runs.
 const NAMES_MAX: usize = 10;
-
-/// What a solved task and a right answer are worth.
-#[derive(Clone, Copy, Debug)]
-pub struct Points {
-    pub task: u32,
-    pub answer: u32,
-}
 
 /// The text in one line, with at most so many characters, and without characters that change the text around them.
 pub(crate) fn one_line(text: &str, most: usize) -> String {
@@ -29,32 +24,6 @@ pub(crate) fn one_line(text: &str, most: usize) -> String {
         text.push('…');
     }
     text
-}
-
-/// What went wrong, and what the teacher should look at.
-pub(crate) fn remarks(assignment: &Assignment, mark: &StudentMark) -> Vec<String> {
-    let mut remarks = Vec::new();
-    match &mark.verdict {
-        Some(verdict) if !verdict.is_solved() => remarks.push(verdict.to_string()),
-        None if assignment.judge.is_some() && mark.runs == 0 => remarks.push(t!("No run.").into()),
-        _ => {}
-    }
-    if mark.endless > 0 {
-        remarks.push(t!("A run has too many events, so it was not played to its end.").into());
-    }
-    if mark.foreign > 0 {
-        remarks.push(t!(
-            "{count} of the questions cannot be made again, and give no points. Mark with the version of the lab that the student used.",
-            count = mark.foreign
-        ));
-    }
-    if mark.runs > 1 {
-        remarks.push(t!("{count} runs, and the best one counts.", count = mark.runs));
-    }
-    if mark.has_other_answers {
-        remarks.push(t!("Several hand-ins have different answers, and the best one counts.").into());
-    }
-    remarks
 }
 
 /// One sentence for each group of students who handed in the same run.
@@ -86,11 +55,17 @@ fn actions(mark: &StudentMark) -> String {
     mark.verdict.as_ref().map_or_else(String::new, |verdict| verdict.actions.to_string())
 }
 
-fn answers(mark: &StudentMark) -> String {
+fn answers(mark: &StudentMark, student: &Student) -> String {
     match mark.questions {
         0 => String::new(),
+        _ if student.has_conflict => "?".into(),
         all => t!("{right} of {all}", right = mark.right.unwrap_or(0), all),
     }
+}
+
+fn total(course: &Course, student: &Student, worth: Worth) -> String {
+    let earned = worth.earned(student).map_or_else(|| "?".into(), |points| points.to_string());
+    format!("{earned} / {}", worth.possible(course, student))
 }
 
 /// A question mark tells an unclear hand-in from the student with this name.
@@ -101,63 +76,61 @@ fn shown(student: &Student) -> String {
 /// The cells of a table with one line for each student and assignment. The first line is its head. Columns that would be
 /// empty are left out.
 #[must_use]
-pub fn cells(course: &Course, marks: &ClassMarks) -> Vec<Vec<String>> {
-    let mut rows = vec![
-        [
-            t!("Name"),
-            t!("Task"),
-            t!("Solved"),
-            t!("Actions"),
-            t!(in "of a student": "Answers"),
-            t!("What went wrong"),
-        ]
-        .map(str::to_owned)
-        .to_vec(),
+pub fn cells(course: &Course, marks: &ClassMarks, worth: Worth) -> Vec<Vec<String>> {
+    const TASK: usize = 2;
+    const REMARKS: usize = 6;
+    let head = [
+        t!("Name"),
+        t!("Points"),
+        t!("Task"),
+        t!("Solved"),
+        t!("Actions"),
+        t!(in "of a student": "Answers"),
+        t!("What went wrong"),
     ];
+    let mut rows = vec![head.map(str::to_owned)];
     for student in &marks.students {
-        if !student.has_work() && !student.remarks.is_empty() {
-            let empty = String::new;
-            rows.push(vec![
-                shown(student),
-                empty(),
-                t!(in "solved": "no").into(),
-                empty(),
-                empty(),
-                student.remarks.join(signs().space),
-            ]);
+        let mut general = remarks::about_files(marks, student);
+        if !student.has_work() {
+            let mut row = <[String; REMARKS + 1]>::default();
+            row[0] = shown(student);
+            row[REMARKS] = general.join(signs().space);
+            rows.push(row);
             continue;
         }
         for (place, (assignment, mark)) in course.iter().zip(&student.marks).enumerate() {
             // What is unclear must not be cut off at the end of a long cell.
-            let general = if place == 0 { student.remarks.clone() } else { Vec::new() };
-            let own = remarks(assignment, mark);
+            let general = std::mem::take(&mut general);
+            let own = remarks::about_work(assignment, mark, student);
             let remarks = if student.is_unclear { [general, own] } else { [own, general] }.concat();
-            rows.push(vec![
+            rows.push([
                 if place == 0 { shown(student) } else { String::new() },
+                if place == 0 { total(course, student, worth) } else { String::new() },
                 assignment.title.clone(),
                 solved(assignment, mark).into(),
                 actions(mark),
-                answers(mark),
+                answers(mark, student),
                 remarks.join(signs().space),
             ]);
         }
     }
     // A column that says nothing only takes space.
-    let is_needed = |column: usize| match column {
-        1 => course.len() > 1,
+    let is_needed = |&column: &usize| match column {
+        0 => true,
+        TASK => course.len() > 1,
         _ => rows[1..].iter().any(|row| !row[column].is_empty()),
     };
-    let columns: Vec<usize> = (0..6).filter(|&column| column == 0 || is_needed(column)).collect();
+    let columns: Vec<usize> = (0..=REMARKS).filter(is_needed).collect();
     let cell = |row: &[String], column: usize| {
-        one_line(&row[column], if column == 5 { REMARK_MAX } else { WIDTH_MAX })
+        one_line(&row[column], if column == REMARKS { REMARK_MAX } else { WIDTH_MAX })
     };
     rows.iter().map(|row| columns.iter().map(|&column| cell(row, column)).collect()).collect()
 }
 
 /// The table for the terminal.
 #[must_use]
-pub fn text(course: &Course, marks: &ClassMarks) -> String {
-    let rows = cells(course, marks);
+pub fn text(course: &Course, marks: &ClassMarks, worth: Worth) -> String {
+    let rows = cells(course, marks, worth);
     let width = |column: usize| rows.iter().map(|row| columns(&row[column])).max().unwrap_or(0);
     let widths: Vec<usize> = (0..rows[0].len()).map(width).collect();
     let mut text = marks.warning().map_or_default(|warning| warning + "\n");
@@ -172,37 +145,15 @@ pub fn text(course: &Course, marks: &ClassMarks) -> String {
     text
 }
 
-/// The points of a student.
-#[must_use]
-pub fn points(student: &Student, points: Points) -> u32 {
-    student.marks.iter().map(|mark| points_of(mark, points)).sum()
-}
-
-/// The points that a student can get in all assignments together.
-#[must_use]
-pub fn points_possible(course: &Course, student: &Student, points: Points) -> u32 {
-    course.iter().zip(&student.marks).map(|(one, mark)| points_max(one, mark.questions, points)).sum()
-}
-
-/// The same in the edition in which most students worked.
-pub(crate) fn points_possible_in_class(course: &Course, marks: &ClassMarks, points: Points) -> u32 {
-    let of_one =
-        |(place, one): (usize, &Assignment)| points_max(one, one.questions(marks.edition(place)), points);
-    course.iter().enumerate().map(of_one).sum()
-}
-
-fn points_of(mark: &StudentMark, points: Points) -> u32 {
-    u32::from(mark.is_solved()) * points.task + mark.right.unwrap_or(0) as u32 * points.answer
-}
-
-pub(crate) fn points_max(assignment: &Assignment, questions: usize, points: Points) -> u32 {
-    u32::from(assignment.judge.is_some()) * points.task + questions as u32 * points.answer
-}
-
 /// A table with one row for each student, for spreadsheets. Excel expects a semicolon as the separator where the comma is
 /// decimal.
 #[must_use]
-pub fn csv(course: &Course, marks: &ClassMarks, points: Points, separator: char) -> String {
+pub fn csv(course: &Course, marks: &ClassMarks, worth: Worth, separator: char) -> String {
+    let number = |points: Points| {
+        if separator == ';' { points.to_string().replace('.', ",") } else { points.to_string() }
+    };
+    // A row must make sense alone, so each one has what concerns the whole class.
+    let warnings = counting::warnings(course, marks);
     let has_ids = marks.students.iter().any(|student| !student.id.is_empty());
     let mut head = vec![t!("Name").to_owned()];
     if has_ids {
@@ -234,37 +185,24 @@ pub fn csv(course: &Course, marks: &ClassMarks, points: Points, separator: char)
     // Excel takes a file for UTF-8 only if it begins with this mark.
     let mut text = String::from("\u{feff}") + &line(&head);
     for student in &marks.students {
-        let own = self::points(student, points);
-        let all = points_possible(course, student, points);
         let mut cells = vec![shown(student)];
         if has_ids {
             cells.push(student.id.clone());
         }
-        cells.extend([if student.is_unclear { String::new() } else { own.to_string() }, all.to_string()]);
-        let mut notes = student.remarks.clone();
+        cells.extend([worth.earned(student).map_or_default(number), number(worth.possible(course, student))]);
         for (place, (one, mark)) in course.iter().zip(&student.marks).enumerate() {
             if one.judge.is_some() {
                 cells.extend([solved(one, mark).into(), actions(mark)]);
             }
             if has_choices[place] {
-                cells.push(mark.right.unwrap_or(0).to_string());
+                let right = mark.right.unwrap_or(0).to_string();
+                cells.push(if student.has_conflict { String::new() } else { right });
             }
             if one.asks_for_words(editions[place]) {
                 cells.push(mark.words.join("\n"));
             }
-            let named =
-                |remark: String| if course.len() > 1 { with_colon(&one.title, remark) } else { remark };
-            notes.extend(remarks(one, mark).into_iter().map(named));
         }
-        for EqualRuns { assignment, names } in
-            marks.equal.iter().filter(|equal| equal.names.contains(&student.name))
-        {
-            notes.push(t!(
-                "The same run of “{title}” as {count} others.",
-                title = course[*assignment].title,
-                count = names.len() - 1
-            ));
-        }
+        let notes = [remarks::all(course, marks, student), warnings.clone()].concat();
         cells.extend([notes.join(signs().space), student.files.join(", ")]);
         text += &line(&cells);
     }

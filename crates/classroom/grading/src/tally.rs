@@ -57,7 +57,7 @@ pub(crate) fn right_answer() -> &'static str {
     t!("The right answer")
 }
 
-fn no_answer() -> &'static str {
+pub(crate) fn no_answer() -> &'static str {
     t!("No answer")
 }
 
@@ -80,7 +80,7 @@ fn questions(assignment: &Assignment, key: &AnswerKey) -> Vec<(String, Vec<Share
     of_lesson.chain(of_quiz).collect()
 }
 
-/// The questions with choices, in their order. A student who has handed in several times counts with the best answers.
+/// The questions with choices, in their order.
 #[must_use]
 pub fn tallies(course: &Course, marks: &ClassMarks) -> Vec<Tally> {
     let mut all = Vec::new();

@@ -8,7 +8,7 @@
 //!
 //! let answers = vec![Answer::choice(1), Answer::Words("A majority is up.".into())];
 //! let work = Work { of: "02-leader-election".into(), answers, ..Work::default() };
-//! let hand_in = HandIn { name: "Ada".into(), id: "48001".into(), works: vec![work] };
+//! let hand_in = HandIn { name: "Ada".into(), id: "48001".into(), works: vec![work], extra: 0 };
 //! let code = hand_in.write().expect("it is short");
 //! assert!(code.starts_with("ReCraftWork"));
 //! assert_eq!(read(&format!("Dear teacher,\n> {code}\nAda")), [Ok(hand_in)]);
@@ -24,6 +24,9 @@
 //! Each answer records its edition of the protocol, because another edition can have another right answer. The browser
 //! keeps the first answer to each question, so one work can have answers of several editions. All earlier versions are still
 //! read.
+//!
+//! Version 5 adds the number of [extra works](HandIn::extra). A code without any has version 4, because the browser stores all
+//! work as such a code, and SCORM modules of different ages share that storage.
 
 mod earlier;
 
@@ -41,8 +44,8 @@ use crate::stored::checksum;
 
 /// Every code begins with these letters.
 pub const MARK: &str = "ReCraftWork";
-/// The version in new codes.
-pub const VERSION: u8 = 4;
+/// The latest version.
+pub const VERSION: u8 = 5;
 /// The longest code, in characters, without its mark.
 pub const CODE_MAX: usize = 1 << 16;
 /// The longest name of a student, in characters.
@@ -57,6 +60,15 @@ pub struct HandIn {
     /// A number or a mail address, if the teacher asks for it. Otherwise an empty string.
     pub id: String,
     pub works: Vec<Work>,
+    /// How many of the last works the student has added to those that were asked for.
+    pub extra: usize,
+}
+
+/// The content of version 4.
+struct WithoutExtra {
+    name: String,
+    id: String,
+    works: Vec<Work>,
 }
 
 /// What a student did in one lesson or task.
@@ -113,7 +125,8 @@ pub struct SubmittedRun {
     pub at: Moment,
 }
 
-codec_of_record!(HandIn { name, id, works });
+codec_of_record!(HandIn { name, id, works, extra });
+codec_of_record!(WithoutExtra { name, id, works });
 codec_of_record!(Work { of, answers, played, practised });
 codec_of_record!(Practised { template, seed, edition, fingerprint, answer });
 codec_of_choice!(Answer {
@@ -159,6 +172,12 @@ impl fmt::Display for HandInError {
 impl std::error::Error for HandInError {}
 
 impl HandIn {
+    /// The works that the student was asked for, or has chosen to hand in instead.
+    #[must_use]
+    pub fn assigned(&self) -> &[Work] {
+        &self.works[..self.works.len().saturating_sub(self.extra)]
+    }
+
     /// Writes the code. Names and answers that are too long lose their end.
     ///
     /// # Errors
@@ -176,8 +195,11 @@ impl HandIn {
         for played in short.works.iter_mut().filter_map(|work| work.played.as_mut()) {
             played.run = played.run.without_names();
         }
-        let content = codec::write(&short);
-        let mut bytes = vec![VERSION];
+        let (version, content) = match short {
+            Self { name, id, works, extra: 0 } => (4, codec::write(&WithoutExtra { name, id, works })),
+            with_extra => (VERSION, codec::write(&with_extra)),
+        };
+        let mut bytes = vec![version];
         write_number(content.len() as u64, &mut bytes);
         bytes.extend(checksum(&content));
         bytes.extend(content);
@@ -212,7 +234,8 @@ pub fn read(text: &str) -> Vec<Result<HandIn, HandInError>> {
 /// The text without everything that mails, word processors and tables put into long words.
 fn plain(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
-    for c in text.chars() {
+    // An HTML mail has these for the marks of its quoted lines, and for the spaces after them.
+    for c in text.replace("&gt;", "").replace("&nbsp;", "").chars() {
         match c {
             // Word processors write a dash for two hyphens.
             '\u{2013}' | '\u{2014}' => plain.push_str("--"),
@@ -253,6 +276,9 @@ fn one(text: &str) -> Result<HandIn, HandInError> {
     let hand_in = match version {
         1 => earlier::read_version_1(content),
         2 | 3 => earlier::read_version_3(content),
+        4 => {
+            codec::read(content).map(|WithoutExtra { name, id, works }| HandIn { name, id, works, extra: 0 })
+        }
         _ => codec::read(content),
     };
     let mut hand_in: HandIn = hand_in.map_err(|_: Unreadable| HandInError::Damaged)?;

@@ -58,7 +58,7 @@ fn reward(ending: &Ending, course: &Course, after: &Destination, page: &Page) ->
         .child(p("dim").id("chapter-done").child(done))
         .child(el("h2").child(ending.title()))
         .child(learned(&ending.learned));
-    let hands_in = course.homework.with(page.activity()).is_some() && *after != Destination::HandIn;
+    let hands_in = course.homework.chapters_with(page.activity()).is_some() && *after != Destination::HandIn;
     let ways = div("ending-ways")
         .child(buttons(ending, "ending", hands_in.then(|| hand_in(&page.on)), &page.on))
         .child(taught_lines(chapter, &page.on))

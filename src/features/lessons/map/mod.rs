@@ -9,14 +9,15 @@ use recraft_share::hand_in::Work;
 use yew::prelude::*;
 
 use crate::features::practice::{self, Practice};
-use crate::msg::{Chapter, LessonsMsg, Msg};
+use crate::msg::{Chapter, HomeworkMsg, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::page::library::Loading;
-use crate::ui::element::{Element, button, div, el, p, span};
+use crate::ui::element::{Element, button, div, el, p, section, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::press;
+use crate::ui::press::{icon_button, press};
 
-use super::{Course, card, course};
+use super::assignment::Assignment;
+use super::{Course, course};
 
 pub use emblem::apple;
 
@@ -30,6 +31,7 @@ pub fn map(course: &Course, practice: &Practice, works: &[Work], page: &Page) ->
     }
     let chapters = Chapter::ALL.map(|chapter| chapter_button(chapter, course, theme, on));
     map.child(head(course, works, page))
+        .child(homework(course, on))
         .child(el("ol").class("chapters").label(t!("Chapters")).children(chapters))
         .children(Chapter::ALL.map(|chapter| path::path(chapter, course, works, page)))
         .child(practice::view::start(practice, page))
@@ -56,27 +58,69 @@ fn missing(on: &Callback<Msg>) -> Element {
 fn head(course: &Course, works: &[Work], page: &Page) -> Element {
     let done = Chapter::ALL.into_iter().filter(|chapter| course.progress.has_finished(*chapter)).count();
     let done = t!("{done} of {all} chapters done", done, all = Chapter::ALL.len());
-    let onward = match course.open_homework(works) {
-        Some(work) if course.homework.asks_for_hand_in => button("button")
+    let chapters = course.homework.active().and_then(Assignment::chapters);
+    let onward = match chapters.and_then(|chapters| course.first_open(chapters, works)) {
+        Some(work) => button("button")
             .on_click(press(&page.on, Msg::Lessons(LessonsMsg::DoWork(work))))
             .child(t!("Homework: {title}", title = course::title_of_work(work)))
             .child(Icon::Forward.draw()),
-        _ => continue_button(course, page),
+        None => continue_button(course, works, page),
     };
-    let quiz = page.activities.latest_teachers_quiz();
     div("map-head")
         .child(el("h3").child(t!("From one vote to a merge")))
         .child(span("dim").id("map-done").child(done))
-        .child(quiz.map(|quiz| card::way_back(quiz, &page.on).id("quiz-return")))
         .child(onward.class("primary").id("continue"))
 }
 
-/// The button that leads to what comes next.
-pub fn continue_button(course: &Course, page: &Page) -> Element {
-    named_after_next_stop(course, page).on_click(press(&page.on, Msg::Lessons(LessonsMsg::Continue)))
+/// The homework that has not been handed in.
+fn homework(course: &Course, on: &Callback<Msg>) -> Option<Element> {
+    course.homework.pending().next()?;
+    let row = |(index, assignment): (usize, &Assignment)| {
+        let sends = |msg| press(on, Msg::Lessons(LessonsMsg::Homework(assignment.name.clone(), msg)));
+        let title = assignment.title();
+        let remove = t!("Remove from this list");
+        el("li")
+            .class("row")
+            .child(
+                button("link")
+                    .id(format!("homework-{index}"))
+                    .on_click(sends(HomeworkMsg::Open))
+                    .child(&title),
+            )
+            .child(
+                button("button")
+                    .id(format!("homework-hand-in-{index}"))
+                    .attr("aria-describedby", format!("homework-{index}"))
+                    .on_click(sends(HomeworkMsg::HandIn))
+                    .child(t!("Hand in…")),
+            )
+            .child(
+                icon_button(Icon::Close, remove, remove)
+                    .id(format!("homework-remove-{index}"))
+                    .attr("aria-describedby", format!("homework-{index}"))
+                    .on_click(sends(HomeworkMsg::Remove)),
+            )
+    };
+    Some(
+        section("map-homework")
+            .id("homework")
+            .child(el("h4").child(t!("Homework to hand in")))
+            .child(el("ul").children(course.homework.pending().enumerate().map(row))),
+    )
 }
 
-/// The same button without its listener.
+/// The button that leads to what comes next.
+pub fn continue_button(course: &Course, works: &[Work], page: &Page) -> Element {
+    let named = match course.next_quiz(works) {
+        Some(quiz) => button("button")
+            .child(t!("Continue: {title}", title = course::title_of_work(quiz)))
+            .child(Icon::Forward.draw()),
+        None => named_after_next_stop(course, page),
+    };
+    named.on_click(press(&page.on, Msg::Lessons(LessonsMsg::Continue)))
+}
+
+/// A button without a listener, which names the next story.
 pub fn named_after_next_stop(course: &Course, page: &Page) -> Element {
     let text = match course.next_stop().and_then(|stop| course::entry(stop, &page.library)) {
         Some(next) if course.progress.has_begun() => t!("Continue: {title}", title = next.title()),

@@ -2,7 +2,9 @@
 
 /**
  * What the student has reached in a lesson or task. `score` is from 0 to 100, and `place` is where the lab continues.
- * @typedef {{ done: boolean, score: number, place: string }} Reached
+ * `marks` has a letter for each point: `r` for a right first answer or a solved task, `w` for a wrong one, and `o` while it is open.
+ * It is empty until the lab has reported anything, and in what earlier modules have stored.
+ * @typedef {{ done: boolean, score: number, place: string, marks: string }} Reached
  */
 
 // The platform offers its interface in a window above this one, or above the window that opened this one.
@@ -22,17 +24,26 @@ const api = find(window.parent) ?? (window.opener ? find(window.opener) : undefi
 const get = (name) => String(api?.LMSGetValue(name) ?? "");
 const set = (name, value) => String(api.LMSSetValue(name, String(value))) !== "false";
 
-const links = [...document.querySelectorAll("nav a")];
+const links = /** @type {HTMLAnchorElement[]} */ ([...document.querySelectorAll("nav a")]);
 /** @type {Reached[]} */
-let reached = links.map(() => ({ done: false, score: 0, place: "" }));
+let reached = links.map(() => ({ done: false, score: 0, place: "", marks: "" }));
 
-// SCORM 1.2 has 4,096 characters for this. So each lesson has a few: `100e` is finished with all points, `50p3` is at its third step.
-const write = (all) => all.map(({ done, score, place }) => score + (done ? "e" : place && `p${place}`)).join(",");
+/** The score that these marks give. @param {string} marks */
+const scoreOf = (marks) => (marks ? Math.round((100 * marks.replace(/[^r]/g, "").length) / marks.length) : 0);
+
+// SCORM 1.2 has 4,096 characters for this. So each lesson has a few: `100e` is finished with all points, and `p3rwo` is at its third
+// step, with one right and one wrong answer. The score is left out if the marks give it.
+/** @param {Reached[]} all */
+const write = (all) =>
+  all
+    .map(({ done, score, place, marks }) => (marks && score === scoreOf(marks) ? "" : score) + (done ? "e" : place && `p${place}`) + marks)
+    .join(",");
+/** @param {string} text @returns {Reached[]} */
 const read = (text) => {
   if (text.includes("=")) return readNames(text);
   return text.split(",").map((one) => {
-    const [, score, end, place] = /^(\d{1,3})(e?)(?:p(\d+))?$/.exec(one) ?? [];
-    return { done: end === "e", score: Math.min(100, Number(score ?? 0)), place: place ?? "" };
+    const [, score, end, place = "", marks = ""] = /^(\d{0,3})(e?)(?:p(\d+))?([rwo]*)$/.exec(one) ?? [];
+    return { done: end === "e", score: score ? Math.min(100, Number(score)) : scoreOf(marks), place, marks };
   });
 };
 // The first version of this page wrote names: `NAME=end;NAME=3`.
@@ -40,12 +51,12 @@ const readNames = (text) => {
   const places = new Map(text.split(";").map((pair) => /** @type {[string, string]} */ (pair.split("=", 2))));
   return links.map((link) => {
     const place = places.get(link.dataset.name) ?? places.get(link.dataset.title.replace(/[=;]/g, " ")) ?? "";
-    return place === "end" ? { done: true, score: 100, place: "" } : { done: false, score: 0, place };
+    return place === "end" ? { done: true, score: 100, place: "", marks: "" } : { done: false, score: 0, place, marks: "" };
   });
 };
 
 const percent = () => {
-  if (links[0].dataset.points === undefined) return Math.round(reached.reduce((sum, { score }) => sum + score, 0) / links.length);
+  if (!document.querySelector("[data-weighted]")) return Math.round(reached.reduce((sum, { score }) => sum + score, 0) / links.length);
   let won = 0;
   let possible = 0;
   links.forEach((link, place) => {
@@ -60,6 +71,26 @@ const show = () => {
   const done = reached.filter((one) => one.done).length;
   document.querySelector("output").textContent = `${done} / ${links.length}`;
   return done === links.length;
+};
+
+// The browser's storage can be full or blocked. The platform's copy is enough then.
+/** @param {string} key */
+const stored = (key) => {
+  try {
+    return localStorage.getItem(key) ?? "";
+  } catch {
+    return "";
+  }
+};
+/** @param {"localStorage" | "sessionStorage"} storage @param {string} key @param {string} text */
+const store = (storage, key, text) => {
+  try {
+    // If the new text has no room, the old one must not stay. It can be that of another student.
+    window[storage].removeItem(key);
+    window[storage].setItem(key, text);
+  } catch {
+    // The lab tells the student.
+  }
 };
 
 const began = Date.now();
@@ -80,7 +111,7 @@ const report = () => {
   // With `suspend`, the platform keeps the data for the next visit.
   set("cmi.core.exit", done ? "" : "suspend");
   set("cmi.core.session_time", `${two(seconds / 3600).padStart(4, "0")}:${two((seconds / 60) % 60)}:${two(seconds % 60)}`);
-  localStorage.setItem(copy, write(reached));
+  store("localStorage", copy, write(reached));
   const kept = set("cmi.suspend_data", write(reached));
   const saved = String(api.LMSCommit("")) !== "false";
   tell(kept && saved ? "" : "The learning platform did not save your progress. Keep this page open, and tell your teacher.");
@@ -95,8 +126,13 @@ const tell = (text) => {
 // The lab keeps the places in its lessons here, as `NAME=PLACE;NAME=end`.
 const PLACES = "recraft-lessons";
 const placesOfLab = () =>
-  new Map((localStorage.getItem(PLACES) ?? "").split(";").map((pair) => /** @type {[string, string]} */ (pair.split("=", 2))));
+  new Map(
+    stored(PLACES)
+      .split(";")
+      .map((pair) => /** @type {[string, string]} */ (pair.split("=", 2))),
+  );
 
+/** @param {number} place @param {Partial<Reached>} change */
 const note = (place, change) => {
   const before = reached[place];
   const next = { ...before, ...change, done: before.done || change.done === true, score: Math.max(before.score, change.score ?? 0) };
@@ -105,15 +141,42 @@ const note = (place, change) => {
   report();
 };
 
+/** @typedef {import("../../../../../assets/recraft-lab").Result} Result */
+
+const status = /** @type {HTMLElement} */ (document.querySelector("[role=status]"));
+/**
+ * Adds a result of the lab. An answer from another browser stays, because it came first.
+ * @param {number} place @param {Result} result
+ */
+const add = (place, { kind, completed, score, answers }) => {
+  const points = Number(links[place].dataset.points);
+  if (points === 0) return note(place, { done: completed, score: Math.round(100 * score) });
+  const before = reached[place];
+  // An earlier module has stored no answers. If its lesson is finished, all answers from now on are second ones.
+  const isClosed = before.done && before.marks === "" && kind === "lesson" && answers.length > 0;
+  const marks = [...before.marks.padEnd(points, "o").slice(0, points)];
+  let isRepeat = isClosed;
+  answers.slice(0, points).forEach((isRight, question) => {
+    const mark = isRight === null ? "o" : isRight ? "r" : "w";
+    if (marks[question] === "o") marks[question] = mark;
+    else if (marks[question] !== mark) isRepeat = true;
+  });
+  status.textContent = isRepeat ? "You have answered questions of this part before. Only your first answers count." : "";
+  if (isClosed) return;
+  // A task follows the questions of its lesson.
+  if (kind === "task" && completed) marks[points - 1] = "r";
+  note(place, { done: completed, score: scoreOf(marks.join("")), marks: marks.join("") });
+};
+
 const frame = document.querySelector("iframe");
 let chosen = 0;
 /** @type {string | undefined} The title of the scenario in the frame. The student can open another one there. */
 let title;
-const hear = (/** @type {CustomEvent<import("../../../../../assets/recraft-lab").Result>} */ { detail }) => {
+const hear = (/** @type {CustomEvent<Result>} */ { detail }) => {
   const named = links.findIndex((link) => link.dataset.name && link.dataset.name === detail.name);
   title ??= detail.title;
   const place = detail.name ? named : links[chosen].dataset.name || title !== detail.title ? -1 : chosen;
-  if (place >= 0) note(place, { done: detail.completed, score: Math.round(100 * detail.score) });
+  if (place >= 0) add(place, detail);
 };
 // Each page in the frame has a new window, which must be found before the lab starts there.
 setInterval(() => {
@@ -122,9 +185,8 @@ setInterval(() => {
   view.isHeard = true;
   view.addEventListener("recraft-result", hear);
 }, 50);
-addEventListener("storage", ({ storageArea }) => {
-  // The lab keeps its run in the storage of the tab. That says nothing about the progress.
-  if (storageArea !== localStorage) return;
+addEventListener("storage", ({ key }) => {
+  if (key !== PLACES) return;
   const places = placesOfLab();
   links.forEach((link, place) => {
     const at = places.get(link.dataset.name);
@@ -137,16 +199,14 @@ if (api) {
   best = Math.min(100, Number.parseInt(get("cmi.core.score.raw"), 10) || 0);
   const student = get("cmi.core.student_id");
   copy = `recraft-module ${location.pathname} ${student}`;
-  const kept = read(get("cmi.suspend_data") || (localStorage.getItem(copy) ?? ""));
+  const kept = read(get("cmi.suspend_data") || stored(copy));
   reached = reached.map((none, place) => kept[place] ?? none);
   // The lab asks nobody for a name that the platform knows.
-  if (student) localStorage.setItem("recraft-student", `${student}\n${get("cmi.core.student_name")}`);
-  // The platform's copy counts, because several students can use one browser. Without one, the browser's copy stays.
-  if (get("cmi.suspend_data")) {
-    const places = links.map((link, place) => [link.dataset.name, reached[place].done ? "end" : reached[place].place]);
-    const known = places.filter(([name, place]) => name && place);
-    localStorage.setItem(PLACES, known.map((pair) => pair.join("=")).join(";"));
-  }
+  store("sessionStorage", "recraft-student", student && `${student}\n${get("cmi.core.student_name")}`);
+  // The places of this student count, because several can use one browser.
+  const places = links.map((link, place) => [link.dataset.name, reached[place].done ? "end" : reached[place].place]);
+  const known = places.filter(([name, place]) => name && place);
+  store("localStorage", PLACES, known.map((pair) => pair.join("=")).join(";"));
   let open = true;
   addEventListener("pagehide", () => {
     if (!open) return;
@@ -164,6 +224,7 @@ const choose = (place) => {
   links[place].setAttribute("aria-current", "page");
   chosen = place;
   title = undefined;
+  status.textContent = "";
   // A new part after `#` alone would not load the lab again.
   frame.src = "about:blank";
   setTimeout(() => (frame.src = links[place].href));

@@ -3,6 +3,7 @@
 use std::fs;
 use std::process::Output;
 
+use recraft_scenario::library::Entry;
 use recraft_share::hand_in::{Answer, HandIn, Work};
 use serde_json::Value;
 
@@ -13,7 +14,7 @@ const CLASS: &str = "First name,Last name,ID number,Email address\nAda,Quill,480
                      Jon,Zed,48013,jon@u.example\nJörg,Müller,48014,jm@u.example\n";
 
 fn solved(name: &str, id: &str) -> String {
-    HandIn { name: name.into(), id: id.into(), works: vec![work("stop-a-cluster", SOLVED)] }
+    HandIn { name: name.into(), id: id.into(), works: vec![work("stop-a-cluster", SOLVED)], extra: 0 }
         .write()
         .expect("it is short")
 }
@@ -32,9 +33,11 @@ fn grade(test: &str, files: &[(&str, &str)], class: &[u8], options: &[&str]) -> 
 /// The first cells of the lines that have got a point.
 fn with_point(output: &Output) -> Vec<String> {
     let lines = out(output);
+    let head = lines.lines().next().unwrap_or_default();
+    let column = head.split(',').position(|head| head == "Stop a cluster").expect("a column for the points");
     lines
         .lines()
-        .filter(|line| line.ends_with(",1"))
+        .filter(|line| line.split(',').nth(column) == Some("1"))
         .filter_map(|line| Some(line.split(',').next()?.to_owned()))
         .collect()
 }
@@ -61,7 +64,7 @@ fn no_student_gets_the_point_if_number_name_sender_and_folder_disagree() {
         ("a.txt", solved("Ada Quill & Jon Zed", "48001"), "together: Ada Quill, Jon Zed."),
     ] {
         let output = grade("class-unclear", &[(file, &text)], CLASS.as_bytes(), &["--gradebook"]);
-        assert!(with_point(&output).is_empty() && !out(&output).contains(",0\r"), "{why}: {}", out(&output));
+        assert!(with_point(&output).is_empty() && !out(&output).contains(",0,"), "{why}: {}", out(&output));
         assert!(
             err(&output).contains("1 hand-in is unclear.") && err(&output).contains(why),
             "{why}: {}",
@@ -120,7 +123,8 @@ fn a_cut_off_code_is_in_the_line_of_its_student() {
         "{table}"
     );
     assert!(
-        out(&grade("class-cut", &files, CLASS.as_bytes(), &["--gradebook"])).contains("ida@u.example,\r\n")
+        out(&grade("class-cut", &files, CLASS.as_bytes(), &["--gradebook"]))
+            .contains("ida@u.example,,\"The code is incomplete.")
     );
 }
 
@@ -321,9 +325,12 @@ fn a_scale_gets_its_words_from_the_thresholds_of_the_teacher() {
     assert!(
         err(&filled(worksheet("Maximum Grade", "10", [""; 3]), &["--scale", "50"])).contains("has no scale")
     );
-    for (head, cell, is_refused) in
-        [("Quiz (Letter)", "-", true), ("Quiz (Real)", "Pass", true), ("Quiz (Real)", "2.00", false)]
-    {
+    for (head, cell, is_refused) in [
+        ("Quiz (Letter)", "B+", true),
+        ("测验 (百分比)", "75.00 %", true),
+        ("Quiz (Real)", "Pass", true),
+        ("Quiz (Real)", "2.00", false),
+    ] {
         let output = filled(format!("First name,Last name,{head}\nAda,Quill,{cell}\n"), &["--column", head]);
         assert_eq!(err(&output).contains("instead of points"), is_refused, "{head}: {}", err(&output));
     }
@@ -360,24 +367,130 @@ fn last_names_are_enough_to_doubt_a_code_in_the_folder_of_a_friend() {
     }
 }
 
+/// A hand-in of Ada with these choices in the lesson about elections. `None` is a question without an answer.
+fn with_answers(choices: &[Option<u32>]) -> String {
+    let answers = choices.iter().map(|choice| choice.map_or(Answer::Nothing, Answer::choice)).collect();
+    code("Ada Quill", vec![Work { of: "02-leader-election".into(), answers, ..Work::default() }])
+}
+
+/// What `recraft grade` writes for that lesson, with each option that chooses a format.
+fn in_each_format(test: &str, codes: &[&str], class: &str) -> [String; 6] {
+    let folder = folder(test);
+    let list = folder.join("class.csv");
+    let work = folder.join("work");
+    fs::create_dir(&work).and_then(|()| fs::write(&list, class)).expect("they can be written");
+    for (number, code) in codes.iter().enumerate() {
+        fs::write(work.join(format!("{number}.txt")), code).expect("it can be written");
+    }
+    let [list, work] = [&list, &work].map(|path| path.to_str().expect("a path"));
+    [&[][..], &["--csv"], &["--excel"], &["--json"], &["--gradescope"], &["--gradebook"]].map(|format| {
+        let options = ["grade", "leader-election", work, "--class", list, "--answer-points", "0.5"];
+        out(&recraft(&[&options, format].concat()))
+    })
+}
+
+/// The right choice in the first two questions of that lesson.
+fn right_choices() -> [u32; 2] {
+    let lesson =
+        Entry::all().into_iter().find(|entry| entry.name() == "02-leader-election").expect("it exists");
+    let script = &lesson.lesson().script;
+    let mut right =
+        (0..script.beats.len()).filter_map(|beat| (0..4).find(|&choice| script.is_right(beat, choice)));
+    [(); 2].map(|()| right.next().expect("a question") as u32)
+}
+
 #[test]
-fn other_answers_under_the_same_name_get_a_remark() {
-    let has_remark = |choices: [u32; 2]| {
-        let lesson = |choice| Work {
-            of: "02-leader-election".into(),
-            answers: vec![Answer::choice(choice)],
-            ..Work::default()
-        };
-        let [first, second] = choices.map(|choice| code("Ada Quill", vec![lesson(choice)]));
-        let output = grade(
-            "class-namesake",
-            &[("a.txt", &first), ("b.txt", &second)],
-            CLASS.as_bytes(),
-            &["leader-election"],
-        );
-        out(&output).contains("Several hand-ins have different answers")
+fn two_answers_to_one_question_are_unclear_in_every_format() {
+    let [right, _] = right_choices();
+    let codes = [with_answers(&[Some(u32::from(right == 0))]), with_answers(&[Some(right)])];
+    let outputs = in_each_format("class-conflict", &[&codes[0], &codes[1]], "Name,Number\nAda Quill,48001\n");
+    for output in &outputs {
+        assert!(output.contains("0.txt (0 right answers), 1.txt (1 right answer)."), "{output}");
+    }
+    let [table, csv, _, json, gradescope, gradebook] = outputs;
+    assert!(table.contains("? Ada Quill  ? / 2") && csv.contains(r#""? Ada Quill","","2","#), "{table}{csv}");
+    assert!(json.contains(r#""score": 0,"#) && gradescope.contains(r#""score": 0,"#), "{json}");
+    assert!(gradebook.contains("Ada Quill,48001,,\"Unclear: "), "{gradebook}");
+}
+
+#[test]
+fn a_later_hand_in_can_add_answers_and_each_can_be_worth_half_a_point() {
+    let [first, second] = right_choices().map(Some);
+    let codes = [with_answers(&[first, None]), with_answers(&[first, second]), with_answers(&[None, second])];
+    for (codes, points) in [(&[0][..], "0.5"), (&[0, 1], "1"), (&[1, 0], "1"), (&[0, 2], "1")]
+        .map(|(chosen, points)| (chosen.iter().map(|&nth: &usize| &*codes[nth]).collect::<Vec<_>>(), points))
+    {
+        let [table, csv, excel, json, _, gradebook] =
+            in_each_format("class-added", &codes, "Name,Number\nAda Quill,48001\n");
+        assert!(table.contains(&format!("Ada Quill  {points} / 2")), "{table}");
+        assert!(csv.contains(&format!(r#""{points}","2","#)), "{csv}");
+        assert!(excel.contains(&format!(r#""{}";"2";"#, points.replace('.', ","))), "{excel}");
+        assert!(json.contains(&format!(r#""score": {points},"#)), "{json}");
+        assert!(gradebook.ends_with(&format!("Ada Quill,48001,{points}\r\n")), "{gradebook}");
+    }
+}
+
+#[test]
+fn a_hand_in_for_something_else_is_explained_in_every_format() {
+    let other = code("Ada Quill", vec![work("stop-a-cluster", SOLVED)]);
+    for output in in_each_format("class-other", &[&other], "Name,Number\nAda Quill,48001\n") {
+        assert!(output.contains("Not counted: “Stop a cluster”."), "{output}");
+    }
+}
+
+#[test]
+fn a_worksheet_in_any_language_gets_its_grades() {
+    let files = [("a.txt", &*solved("Ada Quill", ""))];
+    for worksheet in [
+        "\u{feff}识别码,全名,电子邮件地址,状态,成绩,最高成绩,允许更改成绩,最后修改（教师）,评语反馈\r\n\
+         参与者101,Ada Quill,ada@u.example,已经提交等待评分,GRADE,100.00,是,-,\r\n\
+         参与者102,Ben Ortiz,ben@u.example,已经提交等待评分,,100.00,是,-,\r\n",
+        "Идентификатор,Полное имя,Статус,Оценка,Максимальная оценка,Оценка может быть изменена\r\n\
+         Участник 7,Ada Quill,Ответы для оценки,GRADE,\"100,00\",Да\r\n",
+    ] {
+        let output =
+            grade("class-languages", &files, worksheet.replace("GRADE", "").as_bytes(), &["--gradebook"]);
+        assert_eq!(out(&output), worksheet.replace("GRADE", "100"), "{}", err(&output));
+    }
+}
+
+#[test]
+fn a_maximum_in_a_heading_scales_the_points() {
+    let files = [("a.txt", &*solved("Ada Quill", "48001"))];
+    let filled = |class: &str, options: &[&str]| {
+        grade("class-headings", &files, class.as_bytes(), &[&["--gradebook"], options].concat())
     };
-    assert!(has_remark([0, 1]) && !has_remark([1, 1]));
+    let brightspace = |head: &str, cell: &str| {
+        format!(
+            "OrgDefinedId,Last Name,First Name,{head},End-of-Line Indicator\r\n#48001,Quill,Ada,{cell},#\r\n"
+        )
+    };
+    let quiz = "Raft quiz Points Grade <Numeric MaxPoints:20 Weight:5>";
+    for column in [quiz, "Raft quiz"] {
+        assert_eq!(out(&filled(&brightspace(quiz, ""), &["--column", column])), brightspace(quiz, "20"));
+    }
+    let new = filled(&brightspace(quiz, ""), &[]);
+    assert_eq!(out(&new), brightspace(&format!("{quiz},Stop a cluster Points Grade"), ",1"));
+    assert!(err(&new).contains("They are not scaled"), "{}", err(&new));
+    let blackboard =
+        "Last Name,First Name,Student ID,Stop a cluster [Total Pts: 20 Score] |114592\r\nQuill,Ada,48001,";
+    let output = filled(&format!("{blackboard}Needs Grading"), &[]);
+    assert_eq!(out(&output), format!("{blackboard}20\r\n"));
+    assert!(!err(&output).contains("not scaled"), "{}", err(&output));
+    let unknown = filled("Name,Grade,Year\nAda Quill,,2026\n", &["--column", "Grade"]);
+    assert!(out(&unknown).ends_with("Ada Quill,1,2026\r\n") && err(&unknown).contains("They are not scaled"));
+}
+
+#[test]
+fn a_gradebook_has_the_doubts_until_they_are_gone() {
+    let files = [("a.txt", &*solved("Ada Quill", "")), ("b.txt", &*solved("Kim Park", ""))];
+    let canvas = "Student,ID,Section,Stop a cluster (8)\r\nPoints Possible,,,1\r\n\"Quill, Ada\",1,A,";
+    let first = out(&grade("class-doubts", &files, canvas.as_bytes(), &["--gradebook"]));
+    let head = first.lines().next().expect("a head");
+    assert!(head.contains("Final Grade") && head.contains("Kim Park: Not in the class list."), "{head}");
+    assert!(first.ends_with(",A,1,1 other student has the same run.\r\n"), "{first}");
+    let again = grade("class-doubts", &files[..1], first.as_bytes(), &["--gradebook"]);
+    assert_eq!(out(&again), format!("{canvas}1\r\n"));
 }
 
 #[test]

@@ -229,7 +229,7 @@ fn a_class_list_says_who_is_who_and_gets_the_points() {
     let folder = folder("grade-class");
     let hand_in = |id: &str, lines: &str| {
         let works = vec![work("stop-a-cluster", lines)];
-        HandIn { name: "Wei Zhang".into(), id: id.into(), works }.write().expect("it is short")
+        HandIn { name: "Wei Zhang".into(), id: id.into(), works, extra: 0 }.write().expect("it is short")
     };
     let handed_in = folder.join("handed-in");
     fs::create_dir(&handed_in).expect("it can be created");
@@ -250,16 +250,16 @@ fn a_class_list_says_who_is_who_and_gets_the_points() {
          \"Zhang, Wei\",1,48001,wei1@u.example,A,1\r\n\"Zhang, Wei\",2,48002,wei2@u.example,A,0\r\n\"Berg, Bea\",3,48003,bea@u.example,A,0.5\r\n"
     );
     // The grading worksheet of a Moodle assignment.
-    let moodle = "Identifier,Full name,Email address,Grade,Last modified (grade)\n\
-                  Participant 5,Wei Zhang,wei2@u.example,,-\nParticipant 6,Bea Berg,bea@u.example,,-\n";
+    let moodle = "Identifier,Full name,Email address,Grade,Maximum Grade,Last modified (grade)\n\
+                  Participant 5,Wei Zhang,wei2@u.example,,1.00,-\nParticipant 6,Bea Berg,bea@u.example,,1.00,-\n";
+    let filled = points(moodle.as_bytes());
     assert!(
-        points(moodle.as_bytes()).contains(
-            "Participant 5,Wei Zhang,wei2@u.example,0,-\r\nParticipant 6,Bea Berg,bea@u.example,,-"
-        )
+        filled.contains("wei2@u.example,0,1.00,-,") && filled.contains("bea@u.example,,1.00,-,"),
+        "{filled}"
     );
     // Excel with semicolons and Latin-1.
     let excel = b"Nachname;Vorname;Nummer\r\nZhang;W\xe9i;0048001\r\n";
-    assert!(points(excel).ends_with("Zhang,W\u{e9}i,0048001,1\r\n"), "{}", points(excel));
+    assert!(points(excel).contains("Zhang,W\u{e9}i,0048001,1,"), "{}", points(excel));
 }
 
 #[test]
@@ -310,11 +310,11 @@ fn forged_hand_ins_get_the_truth() {
         ("Setup", "another setup"),
         ("Early", "changed before the start"),
         ("Task", "another seed"),
-        ("Picture", "No run."),
         ("=1+1", "c1 can commit entries"),
     ] {
         assert!(row(name).contains(" no ") && row(name).contains(what), "{}", row(name));
     }
+    assert!(row("Picture").ends_with("The hand-in has no answers and no runs."), "{table}");
     assert!(row("Honest").contains("yes"), "{table}");
     assert!(table.contains("The same run of “Stop a cluster”: Copy, Honest."), "{table}");
     let csv = out(&recraft(&["grade", "stop-a-cluster", folder, "--csv"]));

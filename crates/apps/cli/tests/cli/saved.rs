@@ -169,8 +169,8 @@ fn in_a_class_of_two_editions_each_student_has_the_own_maximum() {
     assert!(line_of_cy(&[]).contains("5 of 5"));
     assert!(line_of_cy(&["--csv"]).starts_with(r#""Cy","5","5","#));
     let class = file("class.csv", "Student,ID,Section,Votes by chance (1)\nPoints Possible,,,10\nCy,1,A,\n");
-    assert_eq!(line_of_cy(&["--gradebook", "--class", &class]), "Cy,1,A,10");
-    assert_eq!(line_of_cy(&["--gradebook", "--class", &class, "--column", "New"]), "Cy,1,A,6");
+    assert!(line_of_cy(&["--gradebook", "--class", &class]).starts_with("Cy,1,A,10,"));
+    assert!(line_of_cy(&["--gradebook", "--class", &class, "--column", "New"]).starts_with("Cy,1,A,6,"));
 }
 
 /// In edition 3, the last line of this lesson fails. Its students still saw the run of edition 3.

@@ -1,7 +1,6 @@
 //! A hand-in counts the same in every language: in that of the student, and in that of the teacher.
 
-use recraft_grading::table::{Points, points};
-use recraft_grading::{Assignment, Course, Found, Host, grade};
+use recraft_grading::{Assignment, Class, Course, Found, Host, Points, Worth, grade};
 use recraft_scenario::library::{Entry, course, practice};
 use recraft_scenario::practice::question;
 use recraft_scenario::practice::quiz::Quiz;
@@ -17,7 +16,7 @@ fn found(hand_in: HandIn) -> Found {
 }
 
 /// The points of each student, as the page gives them in this language.
-fn points_in(language: &str) -> Vec<u32> {
+fn points_in(language: &str) -> Vec<Points> {
     let scenarios = recraft_translations::speak(language).expect("a language");
     let templates = Quiz::named(QUIZ).expect("a name").texts(&practice(Entry::read(&scenarios)));
     let mut all = vec![Assignment::quiz(QUIZ.into(), QUIZ.into(), templates.expect("a quiz"))];
@@ -26,8 +25,9 @@ fn points_in(language: &str) -> Vec<u32> {
         all.extend(assignment.map(|assignment| assignment.with_earlier_texts(entry.earlier_texts())));
     }
     let hand_ins = read(HAND_INS).into_iter().map(|hand_in| found(hand_in.expect("it can be read")));
-    let marks = grade(&all.into_iter().collect(), hand_ins.collect(), None, HOST);
-    marks.students.iter().map(|student| points(student, Points { task: 1_000, answer: 1 })).collect()
+    let marks = grade(&all.into_iter().collect(), hand_ins.collect(), Class::default(), HOST);
+    let worth = Worth { task: Points::whole(1_000), answer: Points::whole(1) };
+    marks.students.iter().map(|student| worth.earned(student).expect("it is clear")).collect()
 }
 
 /// What a student hands in after a right answer to each kind of question.
@@ -50,7 +50,7 @@ fn answers_in(language: &str) -> Vec<Practised> {
 #[ignore = "slow"]
 fn teachers_give_the_same_points_in_every_language() {
     let english = points_in("en");
-    assert!(english.len() > 1 && !english.contains(&0), "{english:?}");
+    assert!(english.len() > 1 && !english.contains(&Points::ZERO), "{english:?}");
     for language in ["es", "zh"] {
         assert_eq!(points_in(language), english, "{language}");
     }
@@ -70,6 +70,6 @@ fn students_hand_in_the_same_answers_in_every_language() {
 fn a_student_number_can_have_full_width_digits() {
     let course: Course = [Assignment::quiz(QUIZ.into(), QUIZ.into(), Vec::new())].into_iter().collect();
     let works = vec![Work { of: QUIZ.into(), ..Work::default() }];
-    let hand_in = HandIn { name: "张三".into(), id: "Ａ１０１".into(), works };
-    assert_eq!(grade(&course, vec![found(hand_in)], None, HOST).students[0].id, "A101");
+    let hand_in = HandIn { name: "张三".into(), id: "Ａ１０１".into(), works, extra: 0 };
+    assert_eq!(grade(&course, vec![found(hand_in)], Class::default(), HOST).students[0].id, "A101");
 }

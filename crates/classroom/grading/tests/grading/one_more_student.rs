@@ -1,9 +1,8 @@
 //! One more hand-in never changes the mark of another student silently. This tries all classes of up to three students.
 
-use recraft_grading::counting::{self, obvious_works};
-use recraft_grading::table::Points;
+use recraft_grading::counting;
 use recraft_grading::{
-    Assignment, Class, ClassList, ClassMarks, Course, Filling, Found, Host, grade, gradebook,
+    Assignment, Class, ClassList, ClassMarks, Course, Filling, Found, Host, Points, Worth, grade, gradebook,
 };
 use recraft_protocol::edition::Edition;
 use recraft_scenario::library::Entry;
@@ -17,7 +16,8 @@ const LEVEL_TEXT: &str = include_str!("../../../../apps/cli/tests/saved/own-leve
 const LEVEL: &str = "level";
 const QUIZ: &str = "practice-1:1";
 const LONGER_QUIZ: &str = "practice-2:1";
-const LIST: &str = "Name,Number,Grade,Maximum\nAda A,101,,10\nBen B,102,,10\nCy C,103,,10\nMate M,104,,10\n";
+const LIST: &str =
+    "Name,Number,Grade [Total Pts: 10 Score]\nAda A,101,\nBen B,102,\nCy C,103,\nMate M,104,\n";
 const NAMES: [&str; 3] = ["Ada A", "Ben B", "Cy C"];
 
 /// The hand-ins that a student can send, still without a name.
@@ -44,6 +44,7 @@ fn hand_ins() -> Vec<HandIn> {
         alone(vec![level(Edition::RECOVERY)]),
         alone(vec![level(Edition::LATEST)]),
         alone(vec![quiz(QUIZ), level(Edition::LATEST)]),
+        HandIn { extra: 1, ..alone(vec![quiz(QUIZ), level(Edition::LATEST)]) },
         alone(vec![quiz("unknown")]),
         HandIn { id: "104".into(), ..alone(vec![level(Edition::RECOVERY)]) },
     ]
@@ -76,11 +77,14 @@ fn marks(course: &Course, list: &ClassList, students: &[(usize, &HandIn)]) -> Cl
         found.push(Found { place: format!("{row}.txt"), sender: String::new(), what: Ok(hand_in) });
     }
     let host = Host { threads: 1, stops: || false, tells: |_, _| () };
-    grade(course, found, Some(Class { list, chosen: &[Some(0); 3] }), host)
+    let class = Class { list: Some(list), ..Class::default() };
+    let cases = grade(&Course::new(), found.clone(), class, host).unclear;
+    let chosen: Vec<(String, u32)> = cases.into_iter().map(|case| (case.what, 0)).collect();
+    grade(course, found, Class { chosen: &chosen, ..class }, host)
 }
 
 struct Outcome {
-    /// The line of each student in two gradebooks: with a maximum of 10, and with a new column.
+    /// The mark of each student in two gradebooks: with a maximum of 10, and with a new column.
     lines: Vec<(String, String)>,
     warns: bool,
 }
@@ -89,22 +93,22 @@ struct Outcome {
 fn outcome(named: &Course, list: &ClassList, students: &[(usize, &HandIn)]) -> Option<Outcome> {
     let assumed;
     let course = if named.is_empty() {
-        let works = counting::not_counted(&marks(named, list, students));
-        assumed = course(&[&obvious_works(&works).first()?.name]);
+        assumed = course(&[marks(named, list, students).assigned.first()?]);
         &assumed
     } else {
         named
     };
     let marks = marks(course, list, students);
     let text = |column| {
-        let filling = Filling { column: Some(column), worth: Points { task: 1, answer: 1 }, thresholds: &[] };
+        let filling = Filling { column: Some(column), worth: Worth::each(Points::whole(1)), thresholds: &[] };
         gradebook(course, &marks, list, filling).text.expect("the column takes points")
     };
+    let cell = |line: &str, column| line.split(',').nth(column).expect("a cell").to_owned();
     let lines = text("Grade")
         .lines()
         .zip(text("New").lines())
         .skip(1)
-        .map(|(scaled, plain)| (scaled.into(), plain.into()))
+        .map(|(scaled, plain)| (cell(scaled, 2), cell(plain, 3)))
         .collect();
     Some(Outcome { lines, warns: !counting::maximums_by_majority(course, &marks).is_empty() })
 }
@@ -160,7 +164,7 @@ fn a_file_that_was_saved_after_an_update_marks_earlier_answers_in_their_own_edit
         let level = Assignment::new(LEVEL, &parse(text).expect("a level")).expect("it begins");
         let course = Course::from_iter(level);
         let filling =
-            Filling { column: Some("Grade"), worth: Points { task: 1, answer: 1 }, thresholds: &[] };
+            Filling { column: Some("Grade"), worth: Worth::each(Points::whole(1)), thresholds: &[] };
         gradebook(&course, &marks(&course, &list, &[(0, earlier)]), &list, filling)
             .text
             .expect("it has points")

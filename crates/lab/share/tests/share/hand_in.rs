@@ -1,5 +1,6 @@
 //! Hand-ins survive the ways in which students send them, and damaged ones get a clear message.
 
+use base64ct::{Base64UrlUnpadded, Encoding};
 use recraft_history::Moment;
 use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
@@ -36,6 +37,7 @@ fn hand_in() -> HandIn {
             Work { of: "stop-a-cluster".into(), played: Some(SubmittedRun { run, at }), ..Work::default() },
             Work { of: "practice".into(), practised, ..Work::default() },
         ],
+        extra: 0,
     }
 }
 
@@ -113,4 +115,23 @@ fn names_of_nodes_do_not_change_a_hand_in() {
     let mut named = Preset::Three.run(1);
     named.setup.names = [(NodeId(1), "etcd-0".to_owned())].into_iter().collect();
     assert_eq!(code(named), code(Preset::Three.run(1)));
+}
+
+#[test]
+fn a_code_tells_extra_work_from_what_was_asked_for() {
+    let with_extra = HandIn { extra: 2, ..hand_in() };
+    assert_eq!(read(&with_extra.write().unwrap()), [Ok(with_extra.clone())]);
+    assert_eq!(with_extra.assigned(), &with_extra.works[..1]);
+    assert!(HandIn { extra: 9, ..hand_in() }.assigned().is_empty());
+    let version = |hand_in: HandIn| {
+        Base64UrlUnpadded::decode_vec(&hand_in.write().unwrap()[MARK.len()..][..4]).unwrap()[0]
+    };
+    assert_eq!([version(hand_in()), version(with_extra)], [4, 5]);
+}
+
+#[test]
+fn a_code_that_an_html_mail_quotes_is_whole() {
+    let code = hand_in().write().unwrap();
+    let (first, second) = code.split_at(60);
+    assert_eq!(read(&format!("&gt; {first}\r\n&gt;&nbsp;{second}\r\n")), [Ok(hand_in())]);
 }

@@ -11,11 +11,13 @@ use xtask::{project, setup};
 
 use crate::practice::answer;
 
-/// A learning platform with the module in a frame. It gives nothing back after a reload. The query of its address is the student.
+/// A learning platform with the module in a frame. The query of its address is the student. It gives back only the data
+/// after the `#` of its address.
 const PLATFORM: &str =
     "<!doctype html><meta charset=\"utf-8\"><title>Platform</title><link rel=\"icon\" href=\"data:,\">
 <script src=\"scorm.js\"></script><script>window.API = new Scorm12API({ autocommit: false });
-API.cmi.core.student_id = location.search.slice(1); API.cmi.core.student_name = location.search.slice(1);</script>
+API.cmi.core.student_id = location.search.slice(1); API.cmi.core.student_name = location.search.slice(1);
+API.cmi.suspend_data = location.hash.slice(1);</script>
 <iframe src=\"module/index.html\" title=\"module\" style=\"width:100%;height:90vh\"></iframe>";
 
 /// The command line of the lab.
@@ -64,12 +66,12 @@ fn a_learning_platform_gets_the_score_and_the_completion() {
         assert_eq!(value(page, "cmi.core.score.raw")?, "0");
         // Reading a whole lesson takes minutes, so this says what the lab says at its end. Half of the answers are right, and
         // skipped questions give no points.
-        for (name, points, score, status) in [
-            ("01-what-consensus-is-for", 1.0, "50", "incomplete"),
-            ("02-leader-election", 0.5, "75", "completed"),
+        for (name, answers, score, status) in [
+            ("01-what-consensus-is-for", json!([true, true, true, true]), "50", "incomplete"),
+            ("02-leader-election", json!([true, false, true, null]), "75", "completed"),
         ] {
             let detail =
-                json!({ "kind": "lesson", "name": name, "title": "", "completed": true, "score": points });
+                json!({ "kind": "lesson", "name": name, "title": "", "completed": true, "answers": answers });
             page.within(&course, |page| {
                 let lab = page.find("iframe")?;
                 page.within(&lab, |page| {
@@ -81,7 +83,7 @@ fn a_learning_platform_gets_the_score_and_the_completion() {
             page.wait_until("the score", || Ok(value(page, "cmi.core.score.raw")? == score))?;
             assert_eq!(value(page, "cmi.core.lesson_status")?, status);
         }
-        assert_eq!(value(page, "cmi.suspend_data")?, "100e,50e");
+        assert_eq!(value(page, "cmi.suspend_data")?, "errrr,erwro");
         Ok(())
     });
 }
@@ -107,23 +109,24 @@ fn a_quiz_counts_also_on_a_platform_that_gives_nothing_back() {
         let visit = |student: &str| page.go_to(&format!("{}?{student}", site.url()));
         let says = || in_lab(page, |page| page.find("#quiz")?.text());
         visit("ada")?;
-        let mut right = 0;
+        let mut marks = String::new();
         for number in 1..=2 {
             assert_eq!(says()?, format!("Question {number} of 2 in your quiz."));
-            right += in_lab(page, |page| {
+            marks += in_lab(page, |page| {
                 answer(page)?;
-                Ok(page.all(".came.good")?.len())
+                Ok(if page.all(".came.good")?.is_empty() { "w" } else { "r" })
             })?;
             visit("ada")?;
         }
         // The module goes on with the lesson, and tells the platform again what the browser has kept.
         in_lab(page, |page| page.find("#lesson").map(drop))?;
-        assert_eq!(value(page, "cmi.suspend_data")?.split(',').next(), Some(&*format!("{}e", right * 50)));
+        assert_eq!(value(page, "cmi.suspend_data")?.split(',').next(), Some(&*format!("e{marks}")));
+        let right = marks.matches('r').count();
         assert_eq!(value(page, "cmi.core.score.raw")?, (right * 25).to_string());
         assert_eq!(page.script::<String>("return API.cmi.core.toJSON().exit;")?, "suspend");
         visit("ben")?;
         assert_eq!(says()?, "Question 1 of 2 in your quiz.");
-        assert_eq!(value(page, "cmi.suspend_data")?, "0,0");
+        assert!(!value(page, "cmi.suspend_data")?.contains(['e', 'r', 'w']));
         Ok(())
     });
 }
@@ -147,5 +150,56 @@ fn a_module_with_chapters_reports_the_share_of_their_points() {
             })
         })?;
         page.wait_until("one point of 16", || Ok(value(page, "cmi.core.score.raw")? == "6"))
+    });
+}
+
+/// Answers the first question of the chapter in the module, and returns whether the answer was right.
+fn answer_first_question(page: &Page, choice: usize) -> Outcome<bool> {
+    in_lab(page, |page| {
+        page.wait_until("the answer", || {
+            page.script(&format!(
+                "if (document.querySelector('.came')) return true;
+                 const answer = document.querySelector('.choice.chosen') ? null : document.querySelectorAll('.choice:enabled')[{choice}];
+                 (answer ?? document.getElementById('lesson-next')).click();
+                 return false;"
+            ))
+        })?;
+        Ok(!page.all(".came.good")?.is_empty())
+    })
+}
+
+#[test]
+fn the_first_answer_counts_in_another_browser_whose_storage_is_full() {
+    in_each_browser(|page| {
+        let folder = project::root().join(format!("target/e2e/scorm-again-{}", page.browser()));
+        platform(&folder, &["chapter-4"])?;
+        let site = Site::new(&folder).start(0)?;
+        let in_new_browser = |student: &str, stored: &str| {
+            page.go_to(&format!("{}scorm.js", site.url()))?;
+            page.script::<()>(
+                "localStorage.clear(); sessionStorage.clear();
+                 for (let size = 1 << 20, key = 0; size >= 1; )
+                   try { localStorage.setItem(key++, 'x'.repeat(size)); } catch { size >>= 1; }
+                 return null;",
+            )?;
+            page.go_to(&format!("{}?{student}#{stored}", site.url()))
+        };
+        let stored = || value(page, "cmi.suspend_data");
+        in_new_browser("ada", "")?;
+        let mut right = 0;
+        while !answer_first_question(page, right)? {
+            right += 1;
+            in_new_browser("ada", "")?;
+        }
+        page.wait_until("the right answer", || Ok(stored()?.ends_with("roo")))?;
+        assert_eq!(value(page, "cmi.core.score.raw")?, "33");
+        // After a wrong answer, and after a finished lesson of an earlier module.
+        for before in ["woo", "0e"] {
+            in_new_browser("ada", before)?;
+            assert!(answer_first_question(page, right)?);
+            page.within(&page.find("iframe")?, |page| page.wait_for_text("Only your first answers count."))?;
+            assert_eq!((stored()?.as_str(), value(page, "cmi.core.score.raw")?.as_str()), (before, "0"));
+        }
+        Ok(())
     });
 }

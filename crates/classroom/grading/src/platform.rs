@@ -1,0 +1,222 @@
+//! Which learning platform has exported a class list, and where the list states the maximum of a column.
+//!
+//! A platform translates its headings, so it is known by the shape of its table. Only keywords of a format, which are the same
+//! in all languages, are compared.
+
+use std::collections::BTreeSet;
+
+use crate::Points;
+use crate::class::Row;
+use crate::scale::words_in;
+
+/// How the heading of the column with the lab's remarks begins, in each language.
+pub(crate) const REMARKS: &str = "ReCraft Lab: ";
+/// Brightspace imports the points only under a heading that ends like this.
+pub(crate) const POINTS_GRADE: &str = " Points Grade";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Platform {
+    /// The grading worksheet of a Moodle assignment. The column after `grade` has the maximum or the [scale](crate::scale).
+    Worksheet {
+        grade: usize,
+    },
+    /// The first `width` columns are about the student, and each later one is an assignment.
+    Canvas {
+        width: usize,
+    },
+    /// Each line ends with `#`, which must stay in the last column.
+    Brightspace,
+    Other,
+}
+
+impl Platform {
+    /// The platform of a list that is no worksheet.
+    pub(crate) fn of(head: &[String], rows: &[Row]) -> Self {
+        let begins_like_canvas = head.first().is_some_and(|head| head == "Student" || head == "LastName");
+        match head.iter().rposition(|head| head == "Section") {
+            Some(last) if begins_like_canvas => Self::Canvas { width: last + 1 },
+            _ if rows.iter().all(|row| row.len() == head.len() && row[row.len() - 1] == "#") => {
+                Self::Brightspace
+            }
+            _ => Self::Other,
+        }
+    }
+}
+
+/// The word and the number in the first cell of a worksheet's line, such as `Participant 4711`.
+pub(crate) fn participant(cell: &str) -> Option<(&str, &str)> {
+    let (word, number) = cell.split_at(cell.find(|c: char| c.is_ascii_digit())?);
+    // Many student numbers begin with one or two letters.
+    let is_word = word.chars().filter(|c| c.is_alphabetic()).count() > 2;
+    (is_word && number.bytes().all(|byte| byte.is_ascii_digit())).then_some((word, number))
+}
+
+/// The column of the grades, if these are the students of a worksheet. All have the same word before their number, and the same
+/// maximum or scale after their grade.
+pub(crate) fn grade_in_worksheet(rows: &[Row]) -> Option<usize> {
+    let first = rows.first()?;
+    let (word, _) = participant(&first[0])?;
+    if !rows.iter().all(|row| participant(&row[0]).is_some_and(|(own, _)| own == word)) {
+        return None;
+    }
+    let is_constant = |column: &usize| rows.iter().all(|row| row.get(*column) == first.get(*column));
+    // From the right, because an empty column about the student can stand before a constant one, too.
+    let constant = || (2..first.len()).rev().filter(is_constant);
+    let all_grades = |next: usize, fits: &dyn Fn(&str) -> bool| {
+        rows.iter().all(|row| row[next - 1].is_empty() || fits(&row[next - 1]))
+    };
+    let is_maximum = |&next: &usize| {
+        let Some(maximum) = Maximum::read(&first[next]) else { return false };
+        all_grades(next, &|grade| read_points(grade).is_some_and(|grade| grade <= maximum.points))
+    };
+    let is_scale = |&next: &usize| {
+        let words = words_in(&first[next]);
+        // Neither a date nor the dash in an empty cell is a scale.
+        let is_word = |word: &String| word.contains(char::is_alphabetic) && !word.contains(char::is_numeric);
+        (words.len() > 1 || words.iter().any(is_word))
+            && all_grades(next, &|grade| words.iter().any(|word| word == grade))
+    };
+    let has_lines = |next: &usize| words_in(&first[*next]).len() > 1;
+    let next = constant().filter(has_lines).find(is_scale).or_else(|| constant().find(is_maximum));
+    Some(next.or_else(|| constant().find(is_scale))? - 1)
+}
+
+/// The column of the names in a worksheet, which is the second one. In anonymous marking, that one has the status instead.
+pub(crate) fn names_in_worksheet(rows: &[Row], grade: usize) -> Vec<usize> {
+    /// So many statuses can occur in a class.
+    const STATUSES_MAX: usize = 4;
+    let values: BTreeSet<&String> = rows.iter().map(|row| &row[1]).collect();
+    let are_names = grade > 1 && (values.len() > STATUSES_MAX || 2 * values.len() >= rows.len());
+    // With only one column before the grade, it is the status, unless the teacher has deleted that.
+    let is_status = grade == 2 && values.iter().any(|value| value.contains(" - "));
+    if are_names && !is_status { vec![1] } else { Vec::new() }
+}
+
+/// Reads a number with either decimal mark, and perhaps a mark between its thousands. Further decimals are cut off.
+pub(crate) fn read_points(written: &str) -> Option<Points> {
+    let (whole, decimals) = written.rsplit_once(['.', ',']).unwrap_or((written, ""));
+    if !decimals.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    let decimals = &decimals[..decimals.len().min(2)];
+    format!("{}.{decimals}", whole.replace(['.', ','], "")).parse().ok()
+}
+
+/// The full marks of a column.
+pub(crate) struct Maximum {
+    /// As the table writes them.
+    pub(crate) written: String,
+    pub(crate) points: Points,
+}
+
+impl Maximum {
+    pub(crate) fn read(written: &str) -> Option<Self> {
+        let points = read_points(written).filter(|points| *points > Points::ZERO)?;
+        Some(Self { written: written.to_owned(), points })
+    }
+
+    /// The grade for `own` of the `possible` points. It has the decimal mark of the table.
+    pub(crate) fn share(&self, own: Points, possible: Points) -> String {
+        let hundredths = self.points.share(own, possible).hundredths;
+        let decimal_mark = if self.written.rfind(',') > self.written.rfind('.') { ',' } else { '.' };
+        match (hundredths / 100, hundredths % 100) {
+            (whole, 0) => whole.to_string(),
+            (whole, part) => format!("{whole}{decimal_mark}{part:02}"),
+        }
+    }
+}
+
+/// The heading of a column, without what a platform adds to the title of an assignment.
+pub(crate) struct Heading<'a> {
+    pub(crate) title: &'a str,
+    pub(crate) maximum: Option<Maximum>,
+    /// Whether it says that the column has something else than points.
+    pub(crate) has_no_points: bool,
+}
+
+impl<'a> Heading<'a> {
+    pub(crate) fn read(head: &'a str) -> Self {
+        Self::of_brightspace(head).or_else(|| Self::of_blackboard(head)).unwrap_or_else(|| {
+            // Canvas writes the number of an assignment after its title.
+            let numbered = head.strip_suffix(')').and_then(|head| head.rsplit_once(" ("));
+            let title = numbered.filter(|(_, number)| number.parse::<u64>().is_ok());
+            let title = title.map_or(head.trim_end_matches(POINTS_GRADE), |(title, _)| title);
+            Self { title, maximum: None, has_no_points: false }
+        })
+    }
+
+    /// `Quiz Points Grade <Numeric MaxPoints:20 Weight:5>`
+    fn of_brightspace(head: &'a str) -> Option<Self> {
+        let (before, details) = head.strip_suffix('>')?.rsplit_once(" <")?;
+        let (_, values) = details.split_once(':')?;
+        let maximum = Maximum::read(values.split_whitespace().next()?);
+        Some(Self { title: before.trim_end_matches(POINTS_GRADE), maximum, has_no_points: false })
+    }
+
+    /// `Quiz [Total Pts: 20 Score] |4711`. The last word in the brackets says what the cells have.
+    fn of_blackboard(head: &'a str) -> Option<Self> {
+        let (title, rest) = head.rsplit_once(" [")?;
+        let (details, id) = rest.split_once(']')?;
+        let (label, values) = details.split_once([':', '：'])?;
+        let is_english = label == "Total Pts";
+        if !is_english && !id.trim_start().starts_with('|') {
+            return None;
+        }
+        let number = values.split_whitespace().find(|word| word.starts_with(|c: char| c.is_ascii_digit()))?;
+        // Here, three digits after a mark are thousands.
+        let has_thousands = number.rsplit_once(['.', ',']).is_some_and(|(_, last)| last.len() == 3);
+        let maximum =
+            Maximum::read(&if has_thousands { number.replace(['.', ','], "") } else { number.into() });
+        let has_no_points = is_english && !values.ends_with("Score") && !values.ends_with(number);
+        Some(Self { title, maximum, has_no_points })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ClassList;
+
+    #[test]
+    fn a_heading_has_a_title_and_perhaps_a_maximum() {
+        for (head, title, maximum) in [
+            ("Raft quiz Points Grade <Numeric MaxPoints:20 Weight:5>", "Raft quiz", Some("20")),
+            ("Raft Points Grade <Numeric MaxPoints:7.5>", "Raft", Some("7.5")),
+            ("Raft Points Grade", "Raft", None),
+            ("Raft [extra] [Total Pts: up to 20 Score] |114592", "Raft [extra]", Some("20")),
+            ("Raft [Total Pts: 1,000 Score]", "Raft", Some("1000")),
+            ("Raft [Total de puntos: 12,5 Puntuación] |7", "Raft", Some("12.5")),
+            ("Raft (81)", "Raft", None),
+            ("Raft (retake)", "Raft (retake)", None),
+            ("Raft [Due: 12 March]", "Raft [Due: 12 March]", None),
+        ] {
+            let heading = Heading::read(head);
+            let points = heading.maximum.map(|maximum| maximum.points.to_string());
+            assert_eq!((heading.title, points.as_deref(), heading.has_no_points), (title, maximum, false));
+        }
+        assert!(Heading::read("Raft [Total Pts: 20 Percentage] |7").has_no_points);
+    }
+
+    #[test]
+    fn a_worksheet_is_known_by_its_shape() {
+        let grade = |rows: &str| match ClassList::read(&format!("a,b,c,d,e,f,g,h\n{rows}")).unwrap().platform
+        {
+            Platform::Worksheet { grade } => Some(grade),
+            _ => None,
+        };
+        for (rows, column) in [
+            (
+                "Участник 1,Ада К,,Сдано,,\"100,00\",Да,-\nУчастник 2,Бен О,,Сдано,\"7,00\",\"100,00\",Да,-",
+                Some(4),
+            ),
+            ("参与者1,张三,,2026,,10,是,-", Some(4)),
+            ("Participant 1,Ada Q,,Submitted,,Done,Yes,-", Some(4)),
+            ("Participant 1,Ada Q,,2026,Pass,\"Fail\nPass\",Yes,-", Some(4)),
+            ("s101,Ada Q,,3\ns102,Ben O,,3", None),
+            ("user101,Ada Q,48001,2026\nuser102,Ben O,48002,2026", None),
+            ("Group 1,Ada Q,,3\nTeam 2,Ben O,,3", None),
+        ] {
+            assert_eq!(grade(rows), column, "{rows}");
+        }
+    }
+}

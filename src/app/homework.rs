@@ -1,0 +1,141 @@
+//! Connects the homework with the URL, with Learn and with the dialog that hands it in.
+
+use recraft_scenario::chapters::Chapters;
+use recraft_scenario::practice::quiz;
+use recraft_session::link::Start;
+use recraft_share::hand_in::Work;
+
+use super::App;
+use crate::browser;
+use crate::features::lessons::assignment::Assignment;
+use crate::features::tasks::hand_in::Due;
+use crate::keep;
+use crate::msg::{Dialog, HandInMsg, HomeworkMsg, LessonsMsg};
+use crate::page::browser_tab::options;
+
+impl App {
+    /// Takes the homework of the browser, and the chapters that the URL asks for.
+    pub fn begin_homework(&mut self, start: &Start, is_reload: bool) {
+        if self.page.embedded.is_some() {
+            return;
+        }
+        let homework = &mut self.course.homework;
+        homework.chapters_of_url = start.chapters;
+        // A learning platform collects the work itself, unless its link asks for a hand-in.
+        if !self.course.is_assigned || start.asks.is_some() {
+            homework.join_person();
+        }
+        let is_restored = is_reload && homework.restore(&self.page);
+        if let (Some(chapters), Some(_), false) = (start.chapters, start.asks, is_restored) {
+            homework.choose(Assignment::of_chapters(chapters, &browser::place()), &self.page);
+        }
+    }
+
+    /// What has opened is homework if its URL asks for a hand-in. Only a teacher's link leads to a quiz outside the chapters.
+    pub fn hear_opened_as_homework(&mut self) {
+        let url = browser::place();
+        let has = |name: &str| options(&url).any(|option| option.starts_with(name));
+        let is_set = (has("ask=") && !has("chapters="))
+            || (self.page.activity().is_teachers_quiz() && !self.course.is_assigned);
+        if !is_set || self.page.embedded.is_some() {
+            return;
+        }
+        let Some(opened) = Assignment::on_stage(&self.page, &url) else { return };
+        // Without `ask=`, the URL knows less than the teacher's link did.
+        let known = self.course.homework.named(&opened.name).filter(|_| !has("ask=") || has("chapters="));
+        self.course.homework.choose(known.cloned().unwrap_or(opened), &self.page);
+    }
+
+    /// Homework with an answer or a solution that it lacked `before` must be handed in again.
+    pub fn note_new_work(&mut self, before: &[Work]) {
+        for work in self.hand_in.works().iter().filter(|work| !before.contains(work)) {
+            self.course.homework.note_new_work(&work.of);
+        }
+    }
+
+    pub fn update_homework(&mut self, name: &str, msg: HomeworkMsg) {
+        let homework = &mut self.course.homework;
+        let Some(assignment) = homework.named(name).cloned() else { return };
+        if msg == HomeworkMsg::Remove {
+            homework.remove(name, &self.page);
+            return self.page.places.focus("continue");
+        }
+        homework.choose(assignment.clone(), &self.page);
+        if msg == HomeworkMsg::HandIn {
+            self.page.places.open(Some(Dialog::HandIn));
+        } else if let Some(chapters) = assignment.chapters() {
+            self.continue_chapters(chapters);
+        } else if let Some((_, fragment)) = assignment.url.split_once('#') {
+            self.sharing.open_link(&mut self.page, fragment);
+        } else if let Some(quiz) = name.strip_prefix(quiz::NAME) {
+            self.carry_out_or_wait(LessonsMsg::Practise(Some(quiz.into())));
+        } else {
+            self.carry_out_or_wait(LessonsMsg::OpenNamed(name.into()));
+        }
+    }
+
+    /// Opens the first unfinished part of these chapters, or else their last quiz.
+    pub fn continue_chapters(&mut self, chapters: Chapters) {
+        if let Some(work) = self.course.first_open(chapters, self.hand_in.works()).or(chapters.works().last())
+        {
+            self.carry_out_or_wait(LessonsMsg::DoWork(work));
+        }
+    }
+
+    /// The homework that **Hand in** gives. Once that is handed in, it gives way to what a URL has opened.
+    fn assignment_to_hand_in(&self) -> Option<&Assignment> {
+        let homework = &self.course.homework;
+        let is_linked = self.course.may_be_set_work(self.page.activity()) && self.has_work_on_stage();
+        if is_linked { homework.active() } else { homework.latest() }
+    }
+
+    fn has_work_on_stage(&self) -> bool {
+        self.page.name_in_hand_ins().is_some()
+    }
+
+    /// Whether the dialog has anything to hand in.
+    pub fn can_hand_in(&self) -> bool {
+        self.course.homework.latest().is_some() || self.has_work_on_stage()
+    }
+
+    /// Whether the header offers to hand in. Elsewhere, Learn and Search do.
+    pub fn offers_hand_in(&self) -> bool {
+        (self.course.homework.active().is_some() || self.hand_in.is_requested()) && self.has_work_on_stage()
+    }
+
+    pub fn prepare_hand_in(&mut self) {
+        let due = self.assignment_to_hand_in().map(|assignment| Due {
+            assignment: assignment.clone(),
+            is_finished: self.course.has_finished(assignment, self.hand_in.works()),
+            is_handed_in: self.course.homework.is_handed_in(&assignment.name),
+        });
+        self.hand_in.prepare(&mut self.page, due);
+    }
+
+    pub fn update_hand_in(&mut self, msg: HandInMsg) {
+        match msg {
+            HandInMsg::Afresh => {
+                keep::forget_student();
+                self.page.leave_tab();
+                self.begin_for_next_student();
+            }
+            HandInMsg::Instead(_) => {
+                self.hand_in.update(msg);
+                self.prepare_hand_in();
+            }
+            _ => {
+                if let Some(name) = self.hand_in.update(msg) {
+                    self.course.homework.note_handed_in(&name);
+                }
+            }
+        }
+    }
+
+    /// Loads the page again, at the beginning of the homework. The URL can name a quiz, where first answers are final.
+    pub fn begin_for_next_student(&self) {
+        if let Some(assignment) = self.course.homework.active() {
+            browser::replace_entry(None, &assignment.url);
+        }
+        browser::reload();
+    }
+}
