@@ -13,6 +13,7 @@
 
 pub mod actors;
 pub mod checked;
+pub mod marking;
 pub mod raft_actor;
 pub mod replication;
 pub mod searching;

@@ -9,7 +9,7 @@ use std::process::{Command, ExitCode};
 
 use cpu_time::ProcessTime;
 use recraft_bench::replication::{self, Done, Load};
-use recraft_bench::{searching, simulator, what_if};
+use recraft_bench::{marking, searching, simulator, what_if};
 
 /// How often each measurement is repeated.
 const ROUNDS: usize = 3;
@@ -78,6 +78,8 @@ fn measure(part: &str) -> Option<Measured> {
         "what-if" => timed(|| what_if::experiment(200)),
         "what-if-tenfold" => timed(|| what_if::experiment(2_000)),
         "explore" => timed(|| what_if::explore(300)),
+        "marking" => timed(|| marking::run(300)),
+        "marking-tenfold" => timed(|| marking::run(3_000)),
         _ => return None,
     })
 }
@@ -121,6 +123,7 @@ fn report() -> ExitCode {
         ("simulator, checks and record on", "deliveries", "both off", "simulator-full", "simulator-bare"),
         ("exhaustive search", "states", "stateright", "search-ours", "search-theirs"),
         ("an experiment of 600 runs", "events", "explore", "what-if", "explore"),
+        ("marks for 3,000 students", "students", "300 students", "marking-tenfold", "marking"),
     ];
     for (what, unit, rival, one, other) in pairs {
         let Some((ours, theirs)) = best(one, other) else {

@@ -417,16 +417,20 @@ fn two_answers_to_one_question_are_unclear_in_every_format() {
 fn a_later_hand_in_can_add_answers_and_each_can_be_worth_half_a_point() {
     let [first, second] = right_choices().map(Some);
     let codes = [with_answers(&[first, None]), with_answers(&[first, second]), with_answers(&[None, second])];
-    for (codes, points) in [(&[0][..], "0.5"), (&[0, 1], "1"), (&[1, 0], "1"), (&[0, 2], "1")]
-        .map(|(chosen, points)| (chosen.iter().map(|&nth: &usize| &*codes[nth]).collect::<Vec<_>>(), points))
-    {
+    let [only_first, both, only_second] = codes.each_ref().map(String::as_str);
+    for (codes, points, grade) in [
+        (vec![only_first], "0.5", "0.50"),
+        (vec![only_first, both], "1", "1"),
+        (vec![both, only_first], "1", "1"),
+        (vec![only_first, only_second], "1", "1"),
+    ] {
         let [table, csv, excel, json, _, gradebook] =
             in_each_format("class-added", &codes, "Name,Number\nAda Quill,48001\n");
         assert!(table.contains(&format!("Ada Quill  {points} / 2")), "{table}");
         assert!(csv.contains(&format!(r#""{points}","2","#)), "{csv}");
         assert!(excel.contains(&format!(r#""{}";"2";"#, points.replace('.', ","))), "{excel}");
         assert!(json.contains(&format!(r#""score": {points},"#)), "{json}");
-        assert!(gradebook.ends_with(&format!("Ada Quill,48001,{points}\r\n")), "{gradebook}");
+        assert!(gradebook.ends_with(&format!("Ada Quill,48001,{grade}\r\n")), "{gradebook}");
     }
 }
 

@@ -67,7 +67,7 @@ fn a_learning_platform_gets_the_score_and_the_completion() {
         // Reading a whole lesson takes minutes, so this says what the lab says at its end. Half of the answers are right, and
         // skipped questions give no points.
         for (name, answers, score, status) in [
-            ("01-what-consensus-is-for", json!([true, true, true, true]), "50", "incomplete"),
+            ("01-what-consensus-is-for", json!([true, true, true]), "50", "incomplete"),
             ("02-leader-election", json!([true, false, true, null]), "75", "completed"),
         ] {
             let detail =
@@ -83,7 +83,7 @@ fn a_learning_platform_gets_the_score_and_the_completion() {
             page.wait_until("the score", || Ok(value(page, "cmi.core.score.raw")? == score))?;
             assert_eq!(value(page, "cmi.core.lesson_status")?, status);
         }
-        assert_eq!(value(page, "cmi.suspend_data")?, "errrr,erwro");
+        assert_eq!(value(page, "cmi.suspend_data")?, "errr,erwro");
         Ok(())
     });
 }
