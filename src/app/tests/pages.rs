@@ -6,8 +6,9 @@ use recraft_sim::command::Command;
 
 use super::lab::Lab;
 use crate::activity::Activity;
+use crate::browser::simulated::BROWSER;
 use crate::features::lecture::list::Lecture;
-use crate::msg::{Dialog, LogMsg, Msg, TeachersMsg};
+use crate::msg::{Dialog, LogMsg, Msg, TeachersMsg, WhatIfMsg};
 
 fn is_found(lab: &Lab, title: &str) -> bool {
     lab.app.entries(&[]).iter().any(|entry| entry.title == title)
@@ -168,4 +169,26 @@ fn a_sample_log_that_cannot_be_loaded_says_so() {
     lab.assert_says("Reading the log…");
     lab.send(Msg::Log(LogMsg::SampleFetched(None)));
     assert!(lab.text("trace-refused").starts_with("The sample log could not be loaded."));
+}
+
+#[test]
+fn a_finished_experiment_is_not_played_again() {
+    let open = |lab: &mut Lab, nodes: u32| {
+        let text = format!(
+            "recraft scenario 1\nnodes {nodes}\nseeds 2\nmeasure time until c1 has a leader within 3s\n"
+        );
+        lab.send(Msg::WhatIf(WhatIfMsg::Open(text)));
+        // The first job only reads the text.
+        for respond in BROWSER.with_borrow_mut(|browser| std::mem::take(&mut browser.responses)) {
+            respond();
+        }
+        lab.send(Msg::Resized);
+        let is_played = BROWSER.with_borrow(|browser| !browser.responses.is_empty());
+        lab.wait();
+        (is_played, lab.page_text())
+    };
+    let mut lab = Lab::open("?preset=three");
+    let (is_played, chart) = open(&mut lab, 3);
+    assert!(is_played && open(&mut lab, 5).0, "{chart}");
+    assert_eq!(open(&mut lab, 3), (false, chart));
 }

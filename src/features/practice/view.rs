@@ -102,5 +102,8 @@ fn quiz(practice: &Practice, question: &Question, card: &LessonCard, on: &Callba
             .on_click(press(on, Msg::Open(Some(Dialog::HandIn))))
             .child(t!("Hand in…"))
     });
-    Some(Addition { text: p("aside").id("quiz").child(says).into(), buttons: text(hand_in) })
+    Some(Addition {
+        text: p("aside").class_if("score", is_told).id("quiz").child(says).into(),
+        buttons: text(hand_in),
+    })
 }

@@ -18,6 +18,7 @@ pub fn show(text: &str, page: &mut Page) {
     let Work { of, played, .. } = hand_in.works.into_iter().next().unwrap_or_default();
     let Some(attempt) = played else {
         page.awaits_run = false;
+        page.frames.request();
         return page.on.emit(Msg::Marks(MarksMsg::Paste(text.to_owned())));
     };
     let entry = page.library.lesson(&of);

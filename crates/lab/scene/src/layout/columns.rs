@@ -49,6 +49,8 @@ const ASIDE_WIDE: f32 = 0.17;
 /// How far each second node of a single row is below its neighbours, in radii. Less than the least would look like a mistake.
 const STAGGER: f32 = 2.7;
 const LEAST_STAGGER: f32 = 0.8;
+/// A height in pixels that counts for little beside any distance between two columns.
+const TIE_HEIGHT: f32 = 2.0;
 /// One row is easier to read. So use more rows only if the nodes become clearly larger.
 const WORTH_A_ROW: f32 = 1.08;
 /// On a narrow stage, only a block that has a whole row has room for its title. That is worth smaller nodes.
@@ -194,7 +196,9 @@ impl Columns {
     /// Gives each node of a ring a near seat, so that few ways cross.
     fn nearest(&self, block: &Block, mut seats: Vec<Point>) -> Vec<Point> {
         let middle = self.area.centre();
-        let half = pt(self.area.w / 2.0, self.area.h / 2.0);
+        // In one row, the height only settles ties. Otherwise two nodes could swap when a longer caption makes the stage lower.
+        let is_one_row = seats.is_sorted_by(|left, right| left.x < right.x) && seats.len() > 2;
+        let half = pt(self.area.w / 2.0, if is_one_row { TIE_HEIGHT } else { self.area.h / 2.0 });
         let from: Vec<Point> =
             block.before.iter().map(|at| middle.plus(pt(at.x * half.x, at.y * half.y))).collect();
         let way = |node: usize, seat: Point| {

@@ -6,7 +6,7 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_scene::geometry::Rect;
 use recraft_scene::scene::{Mark, Scene};
 use recraft_scene::view::{Covered, View};
-use recraft_sim::command::Command;
+use recraft_sim::command::{Command, Part};
 use recraft_sim::setup::{ClusterSetup, Setup};
 
 use crate::stage::{Stage, nothing_overlaps, split_into_thirds, three_clusters};
@@ -176,4 +176,25 @@ fn clusters_that_merge_stay_in_the_order_of_their_keys() {
     let label =
         scene.marks.iter().find_map(|mark| if let Mark::Bridge(bridge) = mark { Some(bridge) } else { None });
     assert_eq!(label.map(|label| label.text.as_str()), Some("c2 and c4: Merge?"), "c3 is between them");
+}
+
+#[test]
+fn nodes_in_one_row_keep_their_order_when_a_caption_takes_more_room() {
+    let mut stage = Stage::with_leader(7);
+    stage.run_ms(200);
+    let part = |members, start, end| Part { members, ranges: KeyRanges::of([KeyRange::new(start, end)]) };
+    let into = vec![part(NodeSet::from([1, 2, 3]), "", "m"), part(NodeSet::from([4, 5, 6, 7]), "m", "")];
+    stage.command(Command::Split { cluster: ClusterId(1), into });
+    stage.run_ms(1_000);
+    let mut orders = Vec::new();
+    for height in (480..=700).step_by(10) {
+        stage.view = View::sized(1440.0, height as f32);
+        let mut nodes: Vec<_> = stage.picture().nodes().map(|node| (node.at, node.id)).collect();
+        nodes.sort_by(|left, right| left.0.x.total_cmp(&right.0.x));
+        let is_staggered = nodes[0].0.y == nodes[2].0.y && nodes[0].0.y != nodes[1].0.y;
+        if is_staggered && nodes[3].0.y == nodes[5].0.y {
+            orders.push(nodes.into_iter().map(|(_, id)| id).collect::<Vec<_>>());
+        }
+    }
+    assert!(orders.len() > 5 && orders.iter().all(|order| *order == orders[0]), "{orders:?}");
 }
