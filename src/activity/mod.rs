@@ -26,12 +26,15 @@ mod stored;
 mod tests;
 mod way_back;
 
-use recraft_lesson::Layout;
+use std::hash::Hasher;
+
+use recraft_lesson::{BeatText, Layout};
 use recraft_protocol::edition::Edition;
 use recraft_scenario::chapters::{ChapterWork, teaching_step};
 use recraft_scenario::rulebook::LineRun;
 use recraft_session::{LessonCard, RulebookPage, Session};
 use recraft_share::hand_in::{Answer, Practised};
+use recraft_sim::hash::StableHasher;
 use recraft_worker::PlayedScenario;
 
 use crate::log_session::LogSession;
@@ -78,6 +81,34 @@ impl Written {
     const fn edition(&self) -> Edition {
         self.played.script.run.setup.edition
     }
+
+    /// The name under which the browser stores its answers. Many texts have the same title, such as the one that the editor
+    /// suggests. So the name also has a hash of the questions and of the task. Other changes keep the first answers.
+    fn stored_name(&self, title: &str) -> String {
+        let mut texts = Vec::from_iter(self.played.text.lines().find(|line| line.starts_with("task")));
+        for beat in &self.played.script.beats {
+            match &beat.says {
+                BeatText::Question { text, choices, .. } => {
+                    texts.push(text);
+                    texts.extend(choices.iter().map(String::as_str));
+                }
+                BeatText::Answer { text, .. } => texts.push(text),
+                BeatText::Caption { .. } => {}
+            }
+        }
+        // The trait `Hash` can give other bytes with another compiler.
+        let mut hasher = StableHasher::default();
+        hasher.write(texts.join("\n").as_bytes());
+        format!("{title}{BEFORE_HASH}{:08x}", hasher.finish() as u32)
+    }
+}
+
+/// No title has this character.
+const BEFORE_HASH: char = '\u{1f}';
+
+/// The name that a teacher finds in a hand-in, for a name under which the browser stores work.
+pub fn name_for_teacher(stored: &str) -> &str {
+    stored.split_once(BEFORE_HASH).map_or(stored, |(title, _)| title)
 }
 
 /// Who has asked for a written scenario.
@@ -189,12 +220,12 @@ impl Activity {
         self.question().is_some_and(|question| question.in_quiz.is_some()) && self.chapter_work().is_none()
     }
 
-    /// The name under which the user's progress and answers count: the name in the lab, or else the title. The answers
-    /// to a quiz count together, under its own name.
+    /// The name under which the user's progress and answers count: the name in the lab, or else one with the title.
+    /// The answers to a quiz count together, under its own name.
     pub fn counts_as(&self, session: &Session) -> Option<String> {
         match self {
             Self::Course(name) | Self::Library(name) => Some(name.clone()),
-            Self::Written(_) => Some(session.title().to_string()),
+            Self::Written(written) => Some(written.stored_name(&session.title())),
             Self::FirstScreen
             | Self::Free
             | Self::Example

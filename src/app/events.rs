@@ -111,10 +111,7 @@ impl App {
                 self.page.fetch_library();
                 self.english.fetch(&self.page);
             }
-            Dialog::HandIn => {
-                self.hand_in.open();
-                self.take_stored_work();
-            }
+            Dialog::HandIn => self.open_hand_in(),
             Dialog::Marks => {
                 self.page.fetch_library();
                 self.marks.open(&self.page);

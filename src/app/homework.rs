@@ -86,7 +86,8 @@ impl App {
     fn assignment_to_hand_in(&self) -> Option<&Assignment> {
         let homework = &self.course.homework;
         let is_linked = self.course.may_be_set_work(self.page.activity()) && self.has_work_on_stage();
-        if is_linked { homework.active() } else { homework.latest() }
+        let active = homework.active_at(self.page.name_in_hand_ins().as_ref());
+        if is_linked { active } else { active.or_else(|| homework.latest()) }
     }
 
     fn has_work_on_stage(&self) -> bool {
@@ -103,13 +104,23 @@ impl App {
         (self.course.homework.active().is_some() || self.hand_in.is_requested()) && self.has_work_on_stage()
     }
 
+    /// The dialog has opened. A teacher's own text comes from a link or a file, so a student who opens it in a new tab has chosen it.
+    pub fn open_hand_in(&mut self) {
+        let is_chosen = self.page.activity().asker().is_some() && !self.course.homework.is_chosen_in_tab();
+        self.hand_in.open(is_chosen);
+        self.take_stored_work();
+    }
+
     pub fn prepare_hand_in(&mut self) {
+        let of_homework =
+            self.page.name_in_hand_ins().and_then(|name| self.course.homework.pending_with(&name));
+        let on_stage = of_homework.cloned().or_else(|| Assignment::on_stage(&self.page, ""));
         let due = self.assignment_to_hand_in().map(|assignment| Due {
             assignment: assignment.clone(),
             is_finished: self.course.has_finished(assignment, self.hand_in.works()),
             is_handed_in: self.course.homework.is_handed_in(&assignment.name),
         });
-        self.hand_in.prepare(&mut self.page, due);
+        self.hand_in.prepare(&mut self.page, due, on_stage);
     }
 
     pub fn update_hand_in(&mut self, msg: HandInMsg) {

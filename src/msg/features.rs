@@ -324,7 +324,7 @@ pub enum MarksMsg {
     Count(usize),
     /// The teacher decides an unclear case, or takes this decision back.
     Choose {
-        /// The text that describes it.
+        /// Its key.
         case: String,
         choice: u32,
     },

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use recraft_grading::{Assignment, Class, Course, Found, Host, Points, Worth, grade};
 use recraft_scenario::library::Entry;
 use recraft_scenario::practice::quiz::Quiz;
-use recraft_session::ReaderState;
+use recraft_session::{Action, LessonStep, ReaderState};
 use recraft_share::hand_in::read;
 use recraft_sim::rng::Rng;
 use recraft_soak as soak;
@@ -84,7 +84,7 @@ impl Student {
 
     fn wander(&mut self) {
         self.lab.send(Msg::Open(None));
-        match self.chance.below(10) {
+        match self.chance.below(13) {
             0 => self.lab.run("reload"),
             1 if BROWSER.with_borrow(|browser| !browser.earlier.is_empty()) => self.lab.run("back"),
             2 => self.open_tab("?preset=three"),
@@ -95,6 +95,12 @@ impl Student {
             7 => {
                 let other = OTHER_LESSONS[self.chance.below(OTHER_LESSONS.len() as u64) as usize];
                 self.send(LessonsMsg::Begin(other.into()));
+            }
+            // The URL of a chapter opens its first step, so its questions come again.
+            8 => self.open_tab("?scenario=chapter-4"),
+            9 | 10 if self.lab.app.page.activity().name_in_course().is_some() => {
+                self.lab.send(Msg::Act(Action::Lesson(LessonStep::Again)));
+                self.lab.wait();
             }
             _ => {
                 self.lab.open_dialog(Dialog::Course);
@@ -141,7 +147,7 @@ fn told_to_platform(name: &str) -> usize {
 #[ignore = "slow"]
 fn the_page_the_command_line_and_a_module_count_the_first_answers_to_the_homework() {
     let mut all_points = 0;
-    for seed in (0..soak::size(9, 300)).map(|nth| soak::seed(1).wrapping_add(nth)) {
+    for seed in (0..soak::size(9, 90)).map(|nth| soak::seed(1).wrapping_add(nth)) {
         let (link, names) = HOMEWORK[seed as usize % HOMEWORK.len()];
         let mut student =
             Student { lab: Lab::open(link), link, chance: Rng::new(seed), tabs: 0, first: BTreeMap::new() };

@@ -132,7 +132,11 @@ fn whatever_can_be_handed_in_can_be_marked() {
 
 #[test]
 fn a_hand_in_that_names_its_chapter_by_a_spanish_title_is_marked() {
-    let teacher = marks(&[EARLIER_HAND_INS.lines().nth(4).unwrap()]);
+    let mut teacher = marks(&[EARLIER_HAND_INS.lines().nth(4).unwrap()]);
+    // A teacher's own text can have this title, too.
+    assert!(teacher.has("marks-question"));
+    teacher.send(Msg::Marks(MarksMsg::Count(0)));
+    teacher.wait();
     assert!(teacher.text("marks-table").contains(" of 7"), "{}", teacher.text("marks"));
 }
 
@@ -268,11 +272,57 @@ fn a_new_answer_makes_homework_due_again() {
     lab.run("#header-hand-in");
     code(&mut lab, "Ada");
     lab.run("#hand-in-save Escape #lessons-button");
-    assert!(!lab.has("homework"));
-    lab.run("#continue");
-    follow(&mut lab, true, |lab| !lab.app.hand_in.works().is_empty());
-    lab.run("#lessons-button");
-    assert!(lab.has("homework"));
+    for _ in 0..2 {
+        assert!(
+            lab.has("homework"),
+            "a code without answers does not count, and neither does an outdated one"
+        );
+        lab.run("#homework-hand-in-0 Escape #continue");
+        let before = lab.app.hand_in.works().to_vec();
+        follow(&mut lab, true, |lab| lab.app.hand_in.works() != before);
+        lab.run("#lessons-button #homework-hand-in-0 #hand-in-save Escape");
+        assert!(!lab.has("homework"));
+        lab.run("#continue");
+        let before = lab.app.hand_in.works().to_vec();
+        follow(&mut lab, true, |lab| lab.app.hand_in.works() != before);
+        lab.run("#lessons-button");
+    }
+}
+
+#[test]
+fn a_part_of_other_homework_is_handed_in_with_the_rest_of_it() {
+    let both = ["chapter-3", "practice-chapter-3", "chapter-4", "practice-chapter-4"];
+    Lab::open("?chapters=3-4&ask=name");
+    let mut linked = Lab::in_tab(1, "?lesson=02-leader-election&ask=name");
+    linked.run("#lessons-button #lesson-chapter-4 #header-hand-in #hand-in-instead");
+    assert_eq!(handed_in(&mut linked), both);
+    let mut plain = Lab::in_tab(2, "?scenario=chapter-4");
+    plain.run("#header-hand-in");
+    assert_eq!(handed_in(&mut plain), both);
+}
+
+#[test]
+fn two_texts_with_one_title_have_their_own_first_answers() {
+    let text = |caption: &str, right: &str| {
+        format!(
+            "recraft scenario 1\ntitle \"My lesson\"\nnodes 3\n\
+             ask \"How many?\" choices \"one\" | \"two\" answer \"{right}\"\nsay \"{caption}\"\n"
+        )
+    };
+    Lab::open("?practice=3");
+    for (tab, (caption, right, choice)) in (1..).zip([("A", "one", 0), ("A", "two", 1), ("B", "one", 0)]) {
+        let mut lab = Lab::in_tab(tab, "?preset=three");
+        lab.open_text(&text(caption, right));
+        // The third text only has another caption than the first.
+        answer(&mut lab, tab < 3);
+        lab.run("Enter");
+        lab.open_dialog(Dialog::HandIn);
+        let works = read(&code(&mut lab, "Ada")).remove(0).unwrap().works;
+        assert_eq!(
+            works,
+            [Work { of: "My lesson".into(), answers: vec![Answer::choice(choice)], ..Work::default() }]
+        );
+    }
 }
 
 #[test]

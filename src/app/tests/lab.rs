@@ -65,13 +65,17 @@ impl Lab {
     /// Opens a scenario, as its link does.
     pub fn with_scenario(text: &str) -> Self {
         let mut lab = Self::open("?preset=three");
+        lab.open_text(text);
+        lab
+    }
+
+    pub fn open_text(&mut self, text: &str) {
         let request = Request::Play { text: text.into(), edition: None };
         recraft_worker::serve(&write(&request), &mut |bytes| match read_own(bytes).unwrap() {
-            Answer::Played(played) => lab.app.page.open_scenario(played, Asker::Reader, StartAt::Beginning),
+            Answer::Played(played) => self.app.page.open_scenario(played, Asker::Reader, StartAt::Beginning),
             other => panic!("{other:?}"),
         });
-        lab.wait();
-        lab
+        self.wait();
     }
 
     pub fn with_lecture(text: &str) -> Self {

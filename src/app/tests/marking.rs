@@ -103,3 +103,10 @@ fn different_answers_give_no_points_until_the_teacher_says_which_came_first() {
     add_files(&mut teacher, &[&other.write().unwrap()]);
     assert_eq!(saved(&mut teacher), [["? Zed", "", "6"], ["Ada", "2", "6"]]);
 }
+
+#[test]
+fn the_title_of_a_lesson_of_the_lab_does_not_select_its_answers() {
+    let copy = Work { of: "Electing a leader".into(), answers: vec![Answer::choice(0)], ..Work::default() };
+    let teacher = marks(&[&code("Ada", vec![copy], 0)]);
+    assert!(teacher.text("marks-question").contains("add its file") && !teacher.has("marks-csv"));
+}

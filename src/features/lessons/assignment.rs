@@ -17,7 +17,8 @@ const KEPT_MAX: usize = 10;
 /// The homework of one link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assignment {
-    /// As the command line writes it: `chapters-1-3`, `practice-10`, the name of a lesson, or the title of a teacher's own text.
+    /// As the command line writes it: `chapters-1-3`, `practice-10`, the name of a lesson, or else the
+    /// [name](Activity::counts_as) of a teacher's own text.
     pub name: String,
     /// The title of a lesson or a task.
     title: String,
@@ -194,9 +195,22 @@ impl Homework {
         self.of_tab.as_ref().or_else(|| self.pending().next())
     }
 
-    /// The same, or else the last one that was handed in. Students lose files, and hand in again.
+    /// The same, but in a tab without one, the homework to which the work with this name belongs comes first.
+    pub fn active_at(&self, work: Option<&String>) -> Option<&Assignment> {
+        self.of_tab.as_ref().or_else(|| self.pending_with(work?)).or_else(|| self.active())
+    }
+
+    pub fn pending_with(&self, work: &String) -> Option<&Assignment> {
+        self.pending().find(|assignment| assignment.works().contains(work))
+    }
+
+    /// The assignment that was opened last, even if it has been handed in. Students lose files, and hand in again.
     pub fn latest(&self) -> Option<&Assignment> {
-        self.active().or_else(|| self.all().last().map(|(assignment, _)| assignment))
+        self.of_tab.as_ref().or_else(|| self.all().last().map(|(assignment, _)| assignment))
+    }
+
+    pub const fn is_chosen_in_tab(&self) -> bool {
+        self.of_tab.is_some()
     }
 
     pub fn named(&self, name: &str) -> Option<&Assignment> {
@@ -206,7 +220,7 @@ impl Homework {
 
     /// The chapters that are handed in together with this activity. `None` if it belongs to no such homework.
     pub fn chapters_with(&self, activity: &Activity) -> Option<Chapters> {
-        let chapter = activity.chapter_work()?.chapter;
-        self.active()?.chapters().filter(|chapters| chapters.contains(chapter))
+        let work = activity.chapter_work()?;
+        self.active_at(Some(&work.name()))?.chapters().filter(|chapters| chapters.contains(work.chapter))
     }
 }

@@ -38,6 +38,11 @@ impl Assignment {
     fn is_called(&self, name: &str) -> bool {
         self.name == name || self.title == name
     }
+
+    /// Whether it is certainly the work with this name. A teacher's changed copy of a lesson can still have the lesson's title.
+    fn is_surely(&self, name: &str) -> bool {
+        self.name == name || (self.is_own && self.title == name)
+    }
 }
 
 /// The file of a class list.
@@ -73,7 +78,7 @@ pub struct Marks {
     works: Vec<HandedIn>,
     pieces: Vec<Piece>,
     class: Option<ClassFile>,
-    /// The text of each decided case, with the teacher's choice.
+    /// The key of each decided case, with the teacher's choice.
     chosen: Vec<(String, u32)>,
     column: Option<String>,
     /// What the teacher has typed as the points for a task or an answer.
@@ -131,7 +136,6 @@ impl Marks {
             MarksMsg::Class(pieces) => {
                 let Some(Piece::Table { place, readings }) = self.readable(pieces).pop() else { return };
                 self.class = Some(ClassFile { name: place, readings, likely: 0, chosen: None });
-                self.chosen.clear();
                 self.column = None;
                 self.thresholds.clear();
                 self.marked = None;
@@ -139,8 +143,7 @@ impl Marks {
             MarksMsg::Reading(place) => {
                 let Some(class) = &mut self.class else { return };
                 class.chosen = Some(place.min(class.readings.len() - 1));
-                // Other names give other unclear cases, and the heads of the columns change, too.
-                self.chosen.clear();
+                // The heads of the columns change, too.
                 self.column = None;
             }
             MarksMsg::Own(pieces) => {
@@ -237,7 +240,7 @@ impl Marks {
 
     /// Makes the works with these names or titles count, and no others. Nothing counts if one of them is unknown.
     fn count_only(&mut self, names: &[String]) {
-        let index_of = |name: &String| self.assignments.iter().position(|one| one.is_called(name));
+        let index_of = |name: &String| self.assignments.iter().position(|one| one.is_surely(name));
         let indexes: Vec<usize> = names.iter().map(index_of).collect::<Option<_>>().unwrap_or_default();
         for (index, one) in self.assignments.iter_mut().enumerate() {
             one.counts = indexes.contains(&index);

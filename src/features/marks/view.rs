@@ -111,10 +111,10 @@ fn points_field(state: &Marks, on: &Callback<Msg>) -> Element {
         .child(problem.map(|why| p("note bad").id("marks-points-problem").role("alert").child(why)))
 }
 
-/// Asks what counts. It also names the works that have no checkbox, because the lab does not know them.
+/// Asks what counts. It also names the works that the lab does not know by their names.
 fn question(state: &Marks) -> Element {
     let mut unknown = state.works.clone();
-    unknown.retain(|work| !state.assignments.iter().any(|one| one.is_called(&work.name)));
+    unknown.retain(|work| !state.assignments.iter().any(|one| one.is_surely(&work.name)));
     let mut note = div("note warn stack").id("marks-question").role("alert");
     if state.works.is_empty() {
         return note.child(t!(
@@ -168,7 +168,7 @@ fn cases(marked: &Marked, chosen: &[(String, u32)], on: &Callback<Msg>) -> Eleme
     let mut list = el("ul").class("cases stack").id("marks-cases");
     for (index, unclear) in marked.unclear.iter().enumerate() {
         let one = |(name, choice): (&String, u32)| {
-            let case = unclear.what.clone();
+            let case = unclear.key();
             let is_chosen = chosen.contains(&(case.clone(), choice));
             button("button")
                 .id(format!("marks-case-{index}-{choice}"))

@@ -69,6 +69,12 @@ impl Merge for Works {
     }
 }
 
+pub fn is_empty(work: &Work) -> bool {
+    work.played.is_none()
+        && work.practised.is_empty()
+        && work.answers.iter().all(|answer| *answer == Answer::Nothing)
+}
+
 /// Adds what only `other` has.
 fn fill_gaps(work: &mut Work, other: Work) {
     for (place, answer) in other.answers.into_iter().enumerate() {
@@ -122,10 +128,7 @@ impl Works {
     /// Stores the work. Returns whether anything has changed.
     pub fn note(&mut self, work: Work) -> bool {
         let work = self.with_earlier(work);
-        let is_empty = work.played.is_none()
-            && work.practised.is_empty()
-            && work.answers.iter().all(|answer| *answer == Answer::Nothing);
-        if is_empty || self.of(&work.of) == Some(&work) {
+        if is_empty(&work) || self.of(&work.of) == Some(&work) {
             return false;
         }
         self.all.works.retain(|other| other.of != work.of);

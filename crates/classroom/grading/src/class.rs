@@ -229,8 +229,7 @@ impl ClassList {
         let head_row = if worksheet.is_some() { Some(0) } else { head_of(&rows) };
         let mut above: Vec<_> = rows.drain(..head_row.map_or(0, |place| place + 1)).collect();
         let mut head = above.pop().unwrap_or_default().cells;
-        let possible = rows.iter().position(|row| row.iter().any(|cell| cell == "Points Possible"));
-        let possible = possible.map(|place| rows.remove(place).cells);
+        let possible = platform::maximums_in_canvas(&head, &rows).map(|place| rows.remove(place).cells);
         let columns = Columns::of(&head, &rows);
         let has_known_head = !head.is_empty();
         if !has_known_head && let Some(place) = unknown_head_of(&rows, &columns) {
@@ -239,9 +238,11 @@ impl ClassList {
         let Columns { mut names, ids } = columns;
         if let Some(grade) = worksheet {
             names = platform::names_in_worksheet(&rows, grade);
-        } else {
-            above.extend(rows.extract_if(.., |row| row.cells == head || !is_student(row, &names, &ids)));
         }
+        let is_listed = |row: &Row| {
+            (worksheet.is_some() && platform::participant(&row[0]).is_some()) || is_student(row, &names, &ids)
+        };
+        above.extend(rows.extract_if(.., |row| row.cells == head || !is_listed(row)));
         if rows.is_empty() {
             return Err(t!("there is no student in this table").into());
         }
@@ -264,6 +265,14 @@ impl ClassList {
                 lines
             )
         })
+    }
+
+    /// The maximum or the scale of this column, if it has the grades of a worksheet.
+    pub(crate) fn after_grade(&self, column: usize) -> Option<&String> {
+        if self.platform != (Platform::Worksheet { grade: column }) {
+            return None;
+        }
+        self.rows.iter().find(|row| platform::participant(&row[0]).is_some())?.get(column + 1)
     }
 
     /// The name of a student for readers.

@@ -6,7 +6,7 @@
 use recraft_i18n::punctuation::{signs, two_sentences};
 use recraft_i18n::{t, tn};
 use recraft_protocol::table::{SmallSet, Table};
-use recraft_scenario::chapters::{ChapterWork, present_name};
+use recraft_scenario::chapters::ChapterWork;
 use recraft_share::hand_in::HandIn;
 use recraft_sim::codec_of_record;
 use recraft_sim::order::Order;
@@ -43,7 +43,7 @@ impl HandedIn {
 /// What the teacher's link has asked for: one work, or chapters. A hand-in lists all of these, also those that its student has
 /// not begun. Nothing if two hand-ins disagree.
 pub(crate) fn assigned_works(found: &[Found]) -> Vec<String> {
-    let names = |hand_in: &HandIn| hand_in.assigned().iter().map(|work| present_name(&work.of)).collect();
+    let names = |hand_in: &HandIn| hand_in.assigned().iter().map(|work| work.of.clone()).collect();
     let mut all = found.iter().filter_map(|found| found.what.as_ref().ok()).map(names);
     let first: Vec<String> = all.next().unwrap_or_default();
     // Earlier codes do not tell extra work from the rest.

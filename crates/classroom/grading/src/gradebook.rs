@@ -177,15 +177,15 @@ fn unlisted(marks: &ClassMarks) -> Option<String> {
 /// The heads of the columns that can get the marks.
 fn columns(class: &ClassList, title: &str) -> Vec<String> {
     let offered = match class.platform {
-        // Moodle reads no other column, and no new one.
-        Platform::Worksheet { grade } => return vec![class.head[grade].clone()],
+        // Moodle reads no other column. A new one is for a list that only looks like a worksheet.
+        Platform::Worksheet { grade } => grade..grade + 1,
         Platform::Canvas { width } => width..class.head.len(),
         Platform::Brightspace => 0..class.head.len() - 1,
         Platform::Other => 0..class.head.len(),
     };
     let is_free = |place: &usize| !class.names.contains(place) && !class.head[*place].is_empty();
     let mut columns: Vec<String> = offered.filter(is_free).map(|place| class.head[place].clone()).collect();
-    if known_column(class, title, None).is_none() {
+    if known_column(class, title, Some(title)).is_none() {
         columns.push(new_head(class, title));
     }
     columns
@@ -226,8 +226,8 @@ impl Column<'_> {
         let place = self.place?;
         if let Some(possible) = &self.class.possible {
             Maximum::read(possible.get(place)?)
-        } else if self.class.platform == (Platform::Worksheet { grade: place }) {
-            Maximum::read(&self.class.rows[0][place + 1])
+        } else if let Some(maximum) = self.class.after_grade(place) {
+            Maximum::read(maximum)
         } else {
             Heading::read(&self.head).maximum
         }

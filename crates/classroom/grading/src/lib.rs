@@ -58,7 +58,7 @@ pub struct Host {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Class<'a> {
     pub list: Option<&'a ClassList>,
-    /// The [text](Unclear::what) of each decided case, with the index of the teacher's choice. More hand-ins can change the order
+    /// The [key](Unclear::key) of each decided case, with the index of the teacher's choice. More hand-ins can change the order
     /// of the cases, so their numbers would not do.
     pub chosen: &'a [(String, u32)],
     /// The names of works, each with the title that remarks use instead.

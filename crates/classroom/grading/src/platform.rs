@@ -43,20 +43,38 @@ impl Platform {
     }
 }
 
+/// The line in which Canvas states the maximums. It is above the students, and has points but no number of a student.
+pub(crate) fn maximums_in_canvas(head: &[String], rows: &[Row]) -> Option<usize> {
+    let Platform::Canvas { width } = Platform::of(head, rows) else {
+        return rows.iter().position(|row| row.iter().any(|cell| cell == "Points Possible"));
+    };
+    rows.iter().take(2).position(|row| {
+        let (about, points) = row.split_at(width.min(row.len()));
+        let filled: Vec<&String> = about.iter().filter(|cell| !cell.is_empty()).collect();
+        matches!(filled[..], [label] if label == "Points Possible" || points.iter().any(|cell| read_points(cell).is_some()))
+    })
+}
+
 /// The word and the number in the first cell of a worksheet's line, such as `Participant 4711`.
 pub(crate) fn participant(cell: &str) -> Option<(&str, &str)> {
     let (word, number) = cell.split_at(cell.find(|c: char| c.is_ascii_digit())?);
-    // Many student numbers begin with one or two letters.
-    let is_word = word.chars().filter(|c| c.is_alphabetic()).count() > 2;
+    // Student numbers and user names begin with codes such as `CSE` or `user`. Moodle has a word, which begins like a sentence.
+    let letters: Vec<char> = word.chars().filter(|c| c.is_alphabetic()).collect();
+    let is_word = if letters.iter().any(|c| c.is_uppercase() || c.is_lowercase()) {
+        letters.len() > 5 && letters[0].is_uppercase() && letters[1].is_lowercase()
+    } else {
+        letters.len() > 2
+    };
     (is_word && number.bytes().all(|byte| byte.is_ascii_digit())).then_some((word, number))
 }
 
-/// The column of the grades, if these are the students of a worksheet. All have the same word before their number, and the same
-/// maximum or scale after their grade.
-pub(crate) fn grade_in_worksheet(rows: &[Row]) -> Option<usize> {
+/// The column of the grades, if these are the students of a worksheet. They have the same word before their number, and the same
+/// maximum or scale after their grade. The teacher can have added a few other lines.
+pub(crate) fn grade_in_worksheet(lines: &[Row]) -> Option<usize> {
+    let rows: Vec<&Row> = lines.iter().filter(|row| participant(&row[0]).is_some()).collect();
     let first = rows.first()?;
-    let (word, _) = participant(&first[0])?;
-    if !rows.iter().all(|row| participant(&row[0]).is_some_and(|(own, _)| own == word)) {
+    let word = |row: &Row| participant(&row[0]).map(|(word, _)| word.to_owned());
+    if 2 * rows.len() <= lines.len() || rows.iter().any(|row| word(row) != word(first)) {
         return None;
     }
     let is_constant = |column: &usize| rows.iter().all(|row| row.get(*column) == first.get(*column));
@@ -66,8 +84,7 @@ pub(crate) fn grade_in_worksheet(rows: &[Row]) -> Option<usize> {
         rows.iter().all(|row| row[next - 1].is_empty() || fits(&row[next - 1]))
     };
     let is_maximum = |&next: &usize| {
-        let Some(maximum) = Maximum::read(&first[next]) else { return false };
-        all_grades(next, &|grade| read_points(grade).is_some_and(|grade| grade <= maximum.points))
+        Maximum::read(&first[next]).is_some() && all_grades(next, &|grade| read_points(grade).is_some())
     };
     let is_scale = |&next: &usize| {
         let words = words_in(&first[next]);
@@ -85,7 +102,7 @@ pub(crate) fn grade_in_worksheet(rows: &[Row]) -> Option<usize> {
 pub(crate) fn names_in_worksheet(rows: &[Row], grade: usize) -> Vec<usize> {
     /// So many statuses can occur in a class.
     const STATUSES_MAX: usize = 4;
-    let values: BTreeSet<&String> = rows.iter().map(|row| &row[1]).collect();
+    let values: BTreeSet<&String> = rows.iter().filter_map(|row| row.get(1)).collect();
     let are_names = grade > 1 && (values.len() > STATUSES_MAX || 2 * values.len() >= rows.len());
     // With only one column before the grade, it is the status, unless the teacher has deleted that.
     let is_status = grade == 2 && values.iter().any(|value| value.contains(" - "));
@@ -212,9 +229,12 @@ mod tests {
             ("参与者1,张三,,2026,,10,是,-", Some(4)),
             ("Participant 1,Ada Q,,Submitted,,Done,Yes,-", Some(4)),
             ("Participant 1,Ada Q,,2026,Pass,\"Fail\nPass\",Yes,-", Some(4)),
+            ("Participant 1,Ada Q,120,100\nParticipant 2,Ben O,,100\nguest,Cy M", Some(2)),
+            ("CSE48001,Ada Q,4,5\nCSE48002,Ben O,3,5", None),
+            ("student1,Ada Q,,Raft\nstudent2,Ben O,,Raft", None),
             ("s101,Ada Q,,3\ns102,Ben O,,3", None),
             ("user101,Ada Q,48001,2026\nuser102,Ben O,48002,2026", None),
-            ("Group 1,Ada Q,,3\nTeam 2,Ben O,,3", None),
+            ("Monday 1,Ada Q,,3\nFriday 2,Ben O,,3", None),
         ] {
             assert_eq!(grade(rows), column, "{rows}");
         }

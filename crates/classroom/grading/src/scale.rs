@@ -7,7 +7,7 @@
 use recraft_i18n::punctuation::{signs, two_sentences};
 use recraft_i18n::t;
 
-use crate::platform::{Maximum, Platform};
+use crate::platform::Maximum;
 use crate::table::one_line;
 use crate::{ClassList, Points};
 
@@ -18,10 +18,7 @@ pub(crate) struct Scale {
 impl Scale {
     /// The scale of the grades in this column, if they have one.
     pub(crate) fn of(class: &ClassList, column: usize) -> Option<Self> {
-        if class.platform != (Platform::Worksheet { grade: column }) {
-            return None;
-        }
-        let cell = &class.rows[0][column + 1];
+        let cell = class.after_grade(column)?;
         let words = words_in(cell);
         (words.len() > 1 || Maximum::read(cell).is_none()).then_some(Self { words })
     }

@@ -54,9 +54,17 @@ codec_of_record!(Unclear { what, question, choices, chosen });
 
 impl Unclear {
     pub(crate) fn new(what: String, question: &str, choices: Vec<String>, class: Class<'_>) -> Self {
-        let decision = class.chosen.iter().find(|(case, _)| *case == what);
-        let chosen = decision.map(|&(_, choice)| choice).filter(|&choice| (choice as usize) < choices.len());
-        Self { what, question: question.into(), choices, chosen }
+        let mut case = Self { what, question: question.into(), choices, chosen: None };
+        let key = case.key();
+        let decision = class.chosen.iter().find(|(decided, _)| *decided == key).map(|&(_, choice)| choice);
+        case.chosen = decision.filter(|&choice| (choice as usize) < case.choices.len());
+        case
+    }
+
+    /// Names the case in [`Class::chosen`]. A decision holds as long as the case has the same text and the same choices.
+    #[must_use]
+    pub fn key(&self) -> String {
+        format!("{}\n{}", self.what, self.choices.join("\n"))
     }
 }
 

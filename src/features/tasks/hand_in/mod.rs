@@ -14,8 +14,8 @@ use recraft_session::link::Asks;
 use recraft_share::hand_in::{HandIn as Code, NAME_MAX, SubmittedRun, Work};
 
 use super::answer_notes;
-use super::work::{Works, on_stage};
-use crate::activity::{Activity, Event};
+use super::work::{Works, is_empty, on_stage};
+use crate::activity::{Activity, Event, name_for_teacher};
 use crate::browser;
 use crate::features::lessons::assignment::Assignment;
 use crate::features::lessons::homework::open_questions;
@@ -43,8 +43,8 @@ pub struct HandIn {
     /// `None` if the work is no task.
     counts_as_solved: Option<bool>,
     due: Option<Due>,
-    /// The title of the work on the stage, if that is not the homework.
-    other: Option<String>,
+    /// The work on the stage, if that is not the homework. It can be a part of other homework.
+    other: Option<Assignment>,
     /// Whether the student has chosen to hand that in instead.
     gives_other: bool,
     /// Whether the student has more to do, which the stage does not show.
@@ -95,8 +95,14 @@ impl HandIn {
     /// Keeps the answers, or the latest attempt, of the lesson or task on the stage.
     pub fn hear(&mut self, event: Event, page: &mut Page) {
         self.take_stored_attempt(event, page);
-        if let (Event::Opened, Activity::Library(name)) = (event, page.activity()) {
-            self.works.change(|works| works.adopt(&page.session.title(), name));
+        // A platform has the earlier score itself, and another of its modules can have the same title.
+        let had_title = matches!(page.activity(), Activity::Library(_))
+            || (page.activity().asker().is_some() && !self.works.is_known);
+        if event == Event::Opened
+            && had_title
+            && let Some(name) = page.activity().counts_as(&page.session)
+        {
+            self.works.change(|works| works.adopt(&page.session.title(), &name));
         }
         let Some(work) = on_stage(page.activity(), &page.session) else { return };
         let is_figure = page.embedded.is_some() && page.activity().is_scenario();
@@ -150,11 +156,11 @@ impl HandIn {
         self.works.change(|works| works.note(work));
     }
 
-    /// The dialog has opened.
-    pub fn open(&mut self) {
+    /// The dialog has opened. `gives_other` says whether it begins with the work on the stage instead of the homework.
+    pub fn open(&mut self, gives_other: bool) {
         self.not_you = false;
         self.everything = false;
-        self.gives_other = false;
+        self.gives_other = gives_other;
     }
 
     /// The work of the lesson or task on the stage, with the answers of earlier visits.
@@ -173,23 +179,22 @@ impl HandIn {
     }
 
     fn asks(&self) -> Option<Asks> {
-        self.due.as_ref().and_then(|due| due.assignment.asks()).or(self.asks)
+        self.given().and_then(Assignment::asks).or(self.asks)
     }
 
     fn needs_id(&self) -> bool {
         matches!(self.asks(), Some(Asks::Number | Asks::Mail))
     }
 
-    /// The homework, if the code has it.
-    fn given_homework(&self) -> Option<&Due> {
-        self.due.as_ref().filter(|_| !self.gives_other)
+    /// What the code has, if there is homework.
+    fn given(&self) -> Option<&Assignment> {
+        if self.gives_other { self.other.as_ref() } else { self.due.as_ref().map(|due| &due.assignment) }
     }
 
-    /// Gives the dialog the homework, or else the work on the stage. What a lecture has opened is no work.
-    pub fn prepare(&mut self, page: &mut Page, due: Option<Due>) {
-        let on_stage = Assignment::on_stage(page, "");
+    /// Gives the dialog the homework, or else the work `on_stage`. What a lecture has opened is no work.
+    pub fn prepare(&mut self, page: &mut Page, due: Option<Due>, on_stage: Option<Assignment>) {
         let is_elsewhere = due.as_ref().is_some_and(|due| !due.assignment.is_on_stage(page));
-        self.other = on_stage.as_ref().filter(|_| is_elsewhere).map(Assignment::title);
+        self.other = on_stage.clone().filter(|_| is_elsewhere);
         self.gives_other &= self.other.is_some();
         self.due = due;
         self.is_in_lecture = self.due.is_none() && !page.activities.counts();
@@ -199,7 +204,7 @@ impl HandIn {
         self.own.clear();
         self.chapters.clear();
         self.done.clear();
-        if let Some(given) = self.given_homework().map(|due| due.assignment.clone()).or(on_stage) {
+        if let Some(given) = self.given().cloned().or(on_stage) {
             self.take_works(&given, page);
         }
         self.write();
@@ -225,11 +230,11 @@ impl HandIn {
             }
             self.own = vec![work];
         } else {
-            self.is_unfinished = self.given_homework().is_some_and(|due| !due.is_finished);
+            self.is_unfinished = self.due.as_ref().is_some_and(|due| !due.is_finished);
         }
     }
 
-    /// Returns the name of the homework if the student has just taken its code.
+    /// Returns the name of the homework if the student has just taken its code, and that has any work.
     pub fn update(&mut self, msg: HandInMsg) -> Option<String> {
         let mut has_taken_code = false;
         match msg {
@@ -266,14 +271,24 @@ impl HandIn {
                 });
             }
         }
-        self.given_homework().filter(|_| has_taken_code).map(|due| due.assignment.name.clone())
+        let has_work = self.own.iter().any(|work| !is_empty(work));
+        self.given().filter(|_| has_taken_code && has_work).map(|given| given.name.clone())
     }
 
     /// The work of other lessons and tasks.
-    fn others(&self) -> impl Iterator<Item = &Work> {
-        let is_other = |work: &&Work| self.own.iter().all(|own| own.of != work.of);
-        // What is stored under the title of a chapter is there under its name, too.
-        self.works().iter().filter(is_other).filter(|work| ChapterWork::of_earlier_name(&work.of).is_none())
+    fn others(&self) -> Vec<&Work> {
+        let mut names: Vec<&str> = self.own.iter().map(|own| name_for_teacher(&own.of)).collect();
+        let mut others = Vec::new();
+        // A teacher cannot tell two works with one title apart, so only the latest is added.
+        for work in self.works().iter().rev() {
+            let name = name_for_teacher(&work.of);
+            // What is stored under the title of a chapter is there under its name, too.
+            if !names.contains(&name) && ChapterWork::of_earlier_name(&work.of).is_none() {
+                names.push(name);
+                others.insert(0, work);
+            }
+        }
+        others
     }
 
     fn write(&mut self) {
@@ -287,7 +302,10 @@ impl HandIn {
         }
         let mut works = self.own.clone();
         if self.everything {
-            works.extend(self.others().cloned());
+            works.extend(self.others().into_iter().cloned());
+        }
+        for work in &mut works {
+            work.of = name_for_teacher(&work.of).to_owned();
         }
         let extra = works.len() - self.own.len();
         match (Code { name: name.into(), id: id.into(), works, extra }).write() {

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::HandIn;
 use crate::browser::{self, value_of};
+use crate::features::lessons::assignment::Assignment;
 use crate::features::sharing::WORK_LINK;
 use crate::features::tasks::answer_notes;
 use crate::msg::{HandInMsg, HomeworkMsg, LessonsMsg, Msg};
@@ -32,7 +33,7 @@ pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
         return p("empty").child(t!("Open a lesson or a task first. Then you can hand in your work.")).into();
     }
     let oninput = on.reform(|event: InputEvent| Msg::HandIn(HandInMsg::Name(value_of(&event))));
-    let others = state.others().count();
+    let others = state.others().len();
     div("hand-in")
         .child(what(state, on))
         .child((!state.chapters.is_empty()).then(|| answer_notes::of_chapters(&state.chapters, on)))
@@ -87,8 +88,9 @@ pub fn hand_in(state: &HandIn, on: &Callback<Msg>) -> Html {
 fn what(state: &HandIn, on: &Callback<Msg>) -> Element {
     let Some(due) = &state.due else { return p("lead").id("hand-in-title").child(&state.title) };
     let homework = t!("Homework: {title}", title = due.assignment.title());
-    let (given, other) =
-        if state.gives_other { (&state.title, Some(&homework)) } else { (&homework, state.other.as_ref()) };
+    let given = if state.gives_other { &state.title } else { &homework };
+    let other =
+        if state.gives_other { Some(homework.clone()) } else { state.other.as_ref().map(Assignment::title) };
     let instead = other.map(|title| {
         let switch = press(on, Msg::HandIn(HandInMsg::Instead(!state.gives_other)));
         button("link").id("hand-in-instead").on_click(switch).child(t!("Hand in “{title}” instead", title))

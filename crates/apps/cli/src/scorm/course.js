@@ -201,6 +201,8 @@ if (api) {
   copy = `recraft-module ${location.pathname} ${student}`;
   const kept = read(get("cmi.suspend_data") || stored(copy));
   reached = reached.map((none, place) => kept[place] ?? none);
+  // An earlier module has not stored which answers were right, and a new browser does not know them. So these questions come again.
+  if (!stored(copy)) reached = reached.map((one) => (one.marks === "" && one.score > 0 ? { ...one, place: "" } : one));
   // The lab asks nobody for a name that the platform knows.
   store("sessionStorage", "recraft-student", student && `${student}\n${get("cmi.core.student_name")}`);
   // The places of this student count, because several can use one browser.

@@ -481,6 +481,8 @@ fn a_maximum_in_a_heading_scales_the_points() {
     let output = filled(&format!("{blackboard}Needs Grading"), &[]);
     assert_eq!(out(&output), format!("{blackboard}20\r\n"));
     assert!(!err(&output).contains("not scaled"), "{}", err(&output));
+    let canvas = "Student,ID,Section,Stop a cluster (8)\r\nMögliche Punkte,,,20\r\n\"Quill, Ada\",48001,A,";
+    assert_eq!(out(&filled(canvas, &[])), format!("{canvas}20\r\n"));
     let unknown = filled("Name,Grade,Year\nAda Quill,,2026\n", &["--column", "Grade"]);
     assert!(out(&unknown).ends_with("Ada Quill,1,2026\r\n") && err(&unknown).contains("They are not scaled"));
 }

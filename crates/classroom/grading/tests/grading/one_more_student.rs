@@ -79,7 +79,7 @@ fn marks(course: &Course, list: &ClassList, students: &[(usize, &HandIn)]) -> Cl
     let host = Host { threads: 1, stops: || false, tells: |_, _| () };
     let class = Class { list: Some(list), ..Class::default() };
     let cases = grade(&Course::new(), found.clone(), class, host).unclear;
-    let chosen: Vec<(String, u32)> = cases.into_iter().map(|case| (case.what, 0)).collect();
+    let chosen: Vec<(String, u32)> = cases.into_iter().map(|case| (case.key(), 0)).collect();
     grade(course, found, Class { chosen: &chosen, ..class }, host)
 }
 
