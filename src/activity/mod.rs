@@ -34,6 +34,7 @@ use recraft_scenario::chapters::{ChapterWork, teaching_step};
 use recraft_scenario::rulebook::LineRun;
 use recraft_session::{LessonCard, RulebookPage, Session};
 use recraft_share::hand_in::{Answer, Practised};
+use recraft_sim::codec::write_run;
 use recraft_sim::hash::StableHasher;
 use recraft_worker::PlayedScenario;
 
@@ -83,9 +84,16 @@ impl Written {
     }
 
     /// The name under which the browser stores its answers. Many texts have the same title, such as the one that the editor
-    /// suggests. So the name also has a hash of the questions and of the task. Other changes keep the first answers.
+    /// suggests. So the name also has a hash of the questions, and of a task with its start. Other changes keep the first answers.
     fn stored_name(&self, title: &str) -> String {
-        let mut texts = Vec::from_iter(self.played.text.lines().find(|line| line.starts_with("task")));
+        let task = self.played.text.lines().skip_while(|line| !line.starts_with("task"));
+        let is_goal = |line: &&str| line.starts_with("task") || line.starts_with("goal");
+        let mut texts: Vec<&str> = task.filter(is_goal).collect();
+        // The trait `Hash` can give other bytes with another compiler.
+        let mut hasher = StableHasher::default();
+        if !texts.is_empty() {
+            hasher.write(&write_run(&self.played.script.run));
+        }
         for beat in &self.played.script.beats {
             match &beat.says {
                 BeatText::Question { text, choices, .. } => {
@@ -96,8 +104,6 @@ impl Written {
                 BeatText::Caption { .. } => {}
             }
         }
-        // The trait `Hash` can give other bytes with another compiler.
-        let mut hasher = StableHasher::default();
         hasher.write(texts.join("\n").as_bytes());
         format!("{title}{BEFORE_HASH}{:08x}", hasher.finish() as u32)
     }

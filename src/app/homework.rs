@@ -9,6 +9,7 @@ use super::App;
 use crate::browser;
 use crate::features::lessons::assignment::Assignment;
 use crate::features::tasks::hand_in::Due;
+use crate::features::tasks::work::is_empty;
 use crate::keep;
 use crate::msg::{Dialog, HandInMsg, HomeworkMsg, LessonsMsg};
 use crate::page::browser_tab::options;
@@ -70,6 +71,11 @@ impl App {
         } else if let Some(quiz) = name.strip_prefix(quiz::NAME) {
             self.carry_out_or_wait(LessonsMsg::Practise(Some(quiz.into())));
         } else {
+            // The link can give the whole class one game of a level. A game that has begun goes on.
+            if self.course.progress.place(name) == 0 {
+                let Start { seed, edition, .. } = assignment.start();
+                (self.course.seed, self.course.edition) = (seed, edition);
+            }
             self.carry_out_or_wait(LessonsMsg::OpenNamed(name.into()));
         }
     }
@@ -104,9 +110,11 @@ impl App {
         (self.course.homework.active().is_some() || self.hand_in.is_requested()) && self.has_work_on_stage()
     }
 
-    /// The dialog has opened. A teacher's own text comes from a link or a file, so a student who opens it in a new tab has chosen it.
+    /// The dialog has opened. A teacher's own text comes from a link or a file, so a student who works on it in a new tab has chosen it.
     pub fn open_hand_in(&mut self) {
-        let is_chosen = self.page.activity().asker().is_some() && !self.course.homework.is_chosen_in_tab();
+        let has_work = self.hand_in.work_on_stage(&self.page).is_some_and(|work| !is_empty(&work));
+        let is_chosen =
+            has_work && self.page.activity().asker().is_some() && !self.course.homework.is_chosen_in_tab();
         self.hand_in.open(is_chosen);
         self.take_stored_work();
     }

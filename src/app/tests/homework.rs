@@ -302,6 +302,24 @@ fn a_part_of_other_homework_is_handed_in_with_the_rest_of_it() {
 }
 
 #[test]
+fn learn_opens_the_game_that_the_link_has_set() {
+    Lab::open("?lesson=level-2-whose-log&seed=4711&ask=name");
+    let mut later = Lab::in_tab(1, "?preset=three");
+    later.run("#lessons-button #homework-0");
+    assert_eq!(later.session().seed(), 4711);
+}
+
+#[test]
+fn the_same_task_in_another_cluster_is_other_work() {
+    let name = |nodes: u32| {
+        let task = "task \"Stop it.\"\nallow crash\ngoal \"It stops\" when c1 cannot commit for 1s";
+        let text = format!("recraft scenario 1\nnodes {nodes}\nuntil everything is settled\n{task}\n");
+        Lab::with_scenario(&text).app.page.name_in_hand_ins().unwrap()
+    };
+    assert!(name(5) == name(5) && name(5) != name(7));
+}
+
+#[test]
 fn two_texts_with_one_title_have_their_own_first_answers() {
     let text = |caption: &str, right: &str| {
         format!(

@@ -1,11 +1,12 @@
 //! What a teacher does in the dialog for marks, in any order.
 
 use recraft_share::hand_in::{Answer, HandIn, Work};
+use recraft_worker::Piece;
 
 use super::homework::{add_files, marks};
 use super::lab::Lab;
 use crate::browser::simulated::BROWSER;
-use crate::msg::{LessonsMsg, Msg};
+use crate::msg::{Dialog, LessonsMsg, MarksMsg, Msg};
 
 /// The story of a chapter with these choices, and its quiz without any.
 fn chapter(number: u32, choices: &[u32]) -> Vec<Work> {
@@ -109,4 +110,22 @@ fn the_title_of_a_lesson_of_the_lab_does_not_select_its_answers() {
     let copy = Work { of: "Electing a leader".into(), answers: vec![Answer::choice(0)], ..Work::default() };
     let teacher = marks(&[&code("Ada", vec![copy], 0)]);
     assert!(teacher.text("marks-question").contains("add its file") && !teacher.has("marks-csv"));
+}
+
+#[test]
+fn an_open_text_is_the_key_only_by_choice_and_never_replaces_a_file() {
+    let text = |right: &str| {
+        format!(
+            "recraft scenario 1\ntitle \"Week 1\"\nnodes 3\nask \"?\" choices \"a\" | \"b\" answer \"{right}\"\n"
+        )
+    };
+    let work = Work { of: "Week 1".into(), answers: vec![Answer::choice(0)], ..Work::default() };
+    let mut teacher = Lab::with_scenario(&text("b"));
+    add_files(&mut teacher, &[&code("Ada", vec![work], 0)]);
+    assert!(teacher.text("marks").contains("The text that is open") && !teacher.has("marks-csv"));
+    let file = Piece::Text { place: "week-1.scenario".into(), sender: String::new(), text: text("a") };
+    teacher.send(Msg::Marks(MarksMsg::Own(Ok(vec![file]))));
+    teacher.run("wait Escape");
+    teacher.open_dialog(Dialog::Marks);
+    assert_eq!(saved(&mut teacher), [["Ada", "1", "1"]]);
 }

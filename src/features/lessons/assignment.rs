@@ -3,7 +3,7 @@
 use recraft_i18n::tn;
 use recraft_scenario::chapters::{self, ChapterWork, Chapters};
 use recraft_scenario::practice::quiz::Quiz;
-use recraft_session::link::{Asks, parse};
+use recraft_session::link::{Start, parse};
 use recraft_sim::{codec, codec_of_record};
 
 use crate::activity::Activity;
@@ -73,9 +73,9 @@ impl Assignment {
         Quiz::named(&self.name).map_or_else(|| self.title.clone(), |quiz| quiz.title())
     }
 
-    /// What the student must fill in.
-    pub fn asks(&self) -> Option<Asks> {
-        parse(options(&self.url).find(|option| option.starts_with("ask="))?).0.asks
+    /// The options of its link.
+    pub fn start(&self) -> Start {
+        parse(&options(&self.url).collect::<Vec<_>>().join("&")).0
     }
 }
 

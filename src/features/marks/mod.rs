@@ -29,8 +29,16 @@ struct Assignment {
     title: String,
     subject: Subject,
     counts: bool,
-    /// Whether it is the teacher's own text, and not one of the lab.
-    is_own: bool,
+    source: Source,
+}
+
+/// Where the text of an assignment comes from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Source {
+    Lab,
+    File,
+    /// The teacher's own text behind the dialog. It can be another version than the students had, so it counts only by choice.
+    Stage,
 }
 
 impl Assignment {
@@ -41,7 +49,7 @@ impl Assignment {
 
     /// Whether it is certainly the work with this name. A teacher's changed copy of a lesson can still have the lesson's title.
     fn is_surely(&self, name: &str) -> bool {
-        self.name == name || (self.is_own && self.title == name)
+        self.name == name || (self.source == Source::File && self.title == name)
     }
 }
 
@@ -157,7 +165,7 @@ impl Marks {
                     }
                     self.has_chosen = true;
                     let subject = Subject::Scenario { text, edition: Edition::LATEST, earlier: Vec::new() };
-                    self.add_own(Assignment { name, title, subject, counts: true, is_own: true });
+                    self.add_own(Assignment { name, title, subject, counts: true, source: Source::File });
                 }
             }
             MarksMsg::Count(place) => {
@@ -199,10 +207,13 @@ impl Marks {
         self.mark(page);
     }
 
-    /// The dialog has opened. The teacher's own text on the stage becomes known, but counts only if the hand-ins name it.
+    /// The dialog has opened. The teacher's own text on the stage can be chosen, unless a file has its title.
     pub fn open(&mut self, page: &Page) {
-        let own = own_text_on_stage(page)
-            .filter(|own| self.assignments.iter().all(|one| one.subject != own.subject));
+        let is_known = |own: &Assignment| {
+            let has_file = |one: &Assignment| one.source == Source::File && one.title == own.title;
+            self.assignments.iter().any(|one| one.subject == own.subject || has_file(one))
+        };
+        let own = own_text_on_stage(page).filter(|own| !is_known(own));
         let is_new = own.is_some();
         if let Some(own) = own {
             self.add_own(own);
@@ -219,7 +230,7 @@ impl Marks {
 
     /// Begins with another set of hand-ins. The class list and the teacher's own texts stay.
     fn remove_hand_ins(&mut self) {
-        self.assignments.retain(|one| one.is_own);
+        self.assignments.retain(|one| one.source != Source::Lab);
         self.count_only(&[]);
         *self = Self {
             assignments: std::mem::take(&mut self.assignments),
@@ -230,17 +241,17 @@ impl Marks {
     }
 
     /// Adds a text of the teacher in place of an earlier version. It comes first, because it can have the title of a text of the lab.
-    fn add_own(&mut self, mut own: Assignment) {
-        let earlier = self
-            .assignments
-            .extract_if(.., |one| one.is_own && (one.name == own.name || one.title == own.title));
-        own.counts |= earlier.filter(|one| one.counts).count() > 0;
+    fn add_own(&mut self, own: Assignment) {
+        self.assignments
+            .retain(|one| one.source == Source::Lab || (one.name != own.name && one.title != own.title));
         self.assignments.insert(0, own);
     }
 
     /// Makes the works with these names or titles count, and no others. Nothing counts if one of them is unknown.
     fn count_only(&mut self, names: &[String]) {
-        let index_of = |name: &String| self.assignments.iter().position(|one| one.is_surely(name));
+        let index_of = |name: &String| {
+            self.assignments.iter().position(|one| one.source != Source::Stage && one.is_surely(name))
+        };
         let indexes: Vec<usize> = names.iter().map(index_of).collect::<Option<_>>().unwrap_or_default();
         for (index, one) in self.assignments.iter_mut().enumerate() {
             one.counts = indexes.contains(&index);
@@ -353,12 +364,12 @@ fn of_lab(name: &str, library: &Library) -> Option<Assignment> {
         let subject = Subject::Scenario { text: entry.text(), edition: Edition::LATEST, earlier };
         (entry.name().to_owned(), entry.title().to_owned(), subject)
     };
-    Some(Assignment { name, title, subject, counts: false, is_own: false })
+    Some(Assignment { name, title, subject, counts: false, source: Source::Lab })
 }
 
 fn own_text_on_stage(page: &Page) -> Option<Assignment> {
     let Handout::Scenario { text, edition } = page.activity().handout(&page.session)? else { return None };
     let name = page.session.title().to_string();
     let subject = Subject::Scenario { text: text.to_owned(), edition, earlier: Vec::new() };
-    Some(Assignment { title: name.clone(), name, subject, counts: false, is_own: true })
+    Some(Assignment { title: name.clone(), name, subject, counts: false, source: Source::Stage })
 }

@@ -1,6 +1,7 @@
 //! The dialog in which a teacher chooses the hand-ins and the class list, and gets the table of marks.
 
 use recraft_grading::{counting, tally};
+use recraft_i18n::punctuation::with_colon;
 use recraft_i18n::t;
 use recraft_worker::{Gradebook, Marked, Piece, Share, Tally};
 use yew::prelude::*;
@@ -11,7 +12,7 @@ use crate::ui::checkbox::checkbox;
 use crate::ui::element::{Element, button, div, el, fragment, p, section, span};
 use crate::ui::press::press;
 
-use super::{ClassFile, Marks};
+use super::{ClassFile, Marks, Source};
 
 /// Unpacks the files that were dropped or chosen with this event, and marks them.
 pub fn take(event: &Event, on: &Callback<Msg>) {
@@ -139,6 +140,11 @@ fn what_counts(state: &Marks, on: &Callback<Msg>) -> Element {
     for (place, one) in state.assignments.iter().enumerate() {
         let work = state.works.iter().find(|work| one.is_called(&work.name));
         let words = work.map_or_else(|| one.title.clone(), |work| work.label(&one.title));
+        let words = match one.source {
+            Source::Lab => words,
+            Source::File => with_colon(&one.name, words),
+            Source::Stage => with_colon(t!("The text that is open"), words),
+        };
         let change = on.reform(move |_: Event| Msg::Marks(MarksMsg::Count(place)));
         row = row.child(checkbox(format!("marks-counts-{place}"), one.counts, change).child(words));
     }

@@ -387,6 +387,7 @@ mod tests {
         }
         assert_eq!(names(&format!("{head}{ida}{sum}Gus,Guest,,\n")).len(), 3);
         assert_eq!(names("Name\nDavid Noma\nIda Yew\n"), ["David Noma", "Ida Yew"]);
+        assert_eq!(names("Student,Section,Midterm\nAda,,77\nBen O,B,64\n"), ["Ada", "Ben O"]);
         assert_eq!(names("Student\n48001\n48002\n"), ["48001", "48002"]);
         assert_eq!(names("David Noma\nIda Yew\n"), ["David Noma", "Ida Yew"]);
         let class = ClassList::read(&format!("Class list\n{head}{ida}Total,,1,\n")).unwrap();

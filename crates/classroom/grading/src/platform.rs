@@ -45,14 +45,14 @@ impl Platform {
 
 /// The line in which Canvas states the maximums. It is above the students, and has points but no number of a student.
 pub(crate) fn maximums_in_canvas(head: &[String], rows: &[Row]) -> Option<usize> {
-    let Platform::Canvas { width } = Platform::of(head, rows) else {
-        return rows.iter().position(|row| row.iter().any(|cell| cell == "Points Possible"));
+    let by_keyword = rows.iter().position(|row| row.iter().any(|cell| cell == "Points Possible"));
+    let Platform::Canvas { width } = Platform::of(head, rows) else { return by_keyword };
+    let id = head[..width].iter().position(|head| head == "ID");
+    let has_only_points = |row: &Row| {
+        id.is_some_and(|id| row.get(id).is_some_and(String::is_empty))
+            && row.iter().skip(width).any(|cell| read_points(cell).is_some())
     };
-    rows.iter().take(2).position(|row| {
-        let (about, points) = row.split_at(width.min(row.len()));
-        let filled: Vec<&String> = about.iter().filter(|cell| !cell.is_empty()).collect();
-        matches!(filled[..], [label] if label == "Points Possible" || points.iter().any(|cell| read_points(cell).is_some()))
-    })
+    by_keyword.or_else(|| rows.iter().take(2).position(has_only_points))
 }
 
 /// The word and the number in the first cell of a worksheet's line, such as `Participant 4711`.
@@ -84,7 +84,14 @@ pub(crate) fn grade_in_worksheet(lines: &[Row]) -> Option<usize> {
         rows.iter().all(|row| row[next - 1].is_empty() || fits(&row[next - 1]))
     };
     let is_maximum = |&next: &usize| {
-        Maximum::read(&first[next]).is_some() && all_grades(next, &|grade| read_points(grade).is_some())
+        // A year or a number of credits is constant, too. Moodle writes decimals, which a spreadsheet can drop, and then whether the
+        // grade can be changed.
+        let is_word = |row: &&Row| row.get(next + 1).is_some_and(|cell| cell.contains(char::is_alphabetic));
+        let is_of_moodle =
+            first[next].contains(['.', ',']) || (first.len() > next + 2 && rows.iter().all(is_word));
+        is_of_moodle
+            && Maximum::read(&first[next]).is_some()
+            && all_grades(next, &|grade| read_points(grade).is_some())
     };
     let is_scale = |&next: &usize| {
         let words = words_in(&first[next]);
@@ -229,7 +236,8 @@ mod tests {
             ("参与者1,张三,,2026,,10,是,-", Some(4)),
             ("Participant 1,Ada Q,,Submitted,,Done,Yes,-", Some(4)),
             ("Participant 1,Ada Q,,2026,Pass,\"Fail\nPass\",Yes,-", Some(4)),
-            ("Participant 1,Ada Q,120,100\nParticipant 2,Ben O,,100\nguest,Cy M", Some(2)),
+            ("Participant 1,Ada Q,120,100.00\nParticipant 2,Ben O,,100.00\nguest,Cy M", Some(2)),
+            ("Student01,Ada Q,77,2026\nStudent02,Ben O,64,2026", None),
             ("CSE48001,Ada Q,4,5\nCSE48002,Ben O,3,5", None),
             ("student1,Ada Q,,Raft\nstudent2,Ben O,,Raft", None),
             ("s101,Ada Q,,3\ns102,Ben O,,3", None),

@@ -179,7 +179,7 @@ impl HandIn {
     }
 
     fn asks(&self) -> Option<Asks> {
-        self.given().and_then(Assignment::asks).or(self.asks)
+        self.given().and_then(|given| given.start().asks).or(self.asks)
     }
 
     fn needs_id(&self) -> bool {

@@ -14,9 +14,9 @@ use zip::write::SimpleFileOptions;
 use crate::scorm::recraft;
 
 const TASK: &str = "stop-a-cluster";
-const CLASS: &str = "Identifier;Full name;Email address;Grade;Maximum Grade\r\nParticipant 1;Ada L;ada@lab.example;;1\r\n\
-                     Participant 2;\"Müller; Ben\";ben@lab.example;;1\r\nParticipant 3;Cy;cy@lab.example;;1\r\n\
-                     Participant 4;Di;di@lab.example;;1\r\nParticipant 5;Missing;m@lab.example;;1\r\n";
+const CLASS: &str = "Identifier;Full name;Email address;Grade;Maximum Grade\r\nParticipant 1;Ada L;ada@lab.example;;1.00\r\n\
+                     Participant 2;\"Müller; Ben\";ben@lab.example;;1.00\r\nParticipant 3;Cy;cy@lab.example;;1.00\r\n\
+                     Participant 4;Di;di@lab.example;;1.00\r\nParticipant 5;Missing;m@lab.example;;1.00\r\n";
 /// A mail from Ben. Its attachment has the code in place of `CODE`.
 const MAIL: &str = "From: Ben <ben@lab.example>\r\nMIME-Version: 1.0\r\nContent-Type: multipart/mixed;\r\n boundary=\"b=1\"\r\n\r\n\
                     --b=1\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\nGr=C3=BC=C3=9Fe\r\n\
@@ -117,8 +117,8 @@ fn the_page_gives_the_same_marks_as_the_command_line() {
         }
         let gradebook = saved(page, "#marks-gradebook")?;
         assert!(
-            gradebook.contains("ada@lab.example,1,1,")
-                && gradebook.contains("2,Müller; Ben,ben@lab.example,0,1,"),
+            gradebook.contains("ada@lab.example,1,1.00,")
+                && gradebook.contains("2,Müller; Ben,ben@lab.example,0,1.00,"),
             "{gradebook}"
         );
         Ok(())
@@ -166,12 +166,12 @@ fn a_teacher_gives_out_work_and_decides_unclear_hand_ins() {
         page.wait_for_text("The folder or file of Cy has the code of Ada L.")?;
         page.find("#marks-answers")?.click()?;
         page.expect_accessible("an unclear hand-in")?;
-        assert!(saved(page, "#marks-gradebook")?.contains("ada@lab.example,,1,Unclear: "));
+        assert!(saved(page, "#marks-gradebook")?.contains("ada@lab.example,,1.00,Unclear: "));
         page.find("#marks-cases button:nth-of-type(2)")?.click()?;
         page.wait_for_text("“Stop a cluster” solved by 1")?;
         let gradebook = saved(page, "#marks-gradebook")?;
         assert!(
-            gradebook.contains("ada@lab.example,0.20,1,") && gradebook.contains("cy@lab.example,,1,"),
+            gradebook.contains("ada@lab.example,0.20,1.00,") && gradebook.contains("cy@lab.example,,1.00,"),
             "{gradebook}"
         );
         Ok(())
