@@ -28,7 +28,7 @@ mod way_back;
 
 use std::hash::Hasher;
 
-use recraft_lesson::{BeatText, Layout};
+use recraft_lesson::Layout;
 use recraft_protocol::edition::Edition;
 use recraft_scenario::chapters::{ChapterWork, teaching_step};
 use recraft_scenario::rulebook::LineRun;
@@ -84,28 +84,18 @@ impl Written {
     }
 
     /// The name under which the browser stores its answers. Many texts have the same title, such as the one that the editor
-    /// suggests. So the name also has a hash of the questions, and of a task with its start. Other changes keep the first answers.
+    /// suggests. So the name also has a hash of the start and the goals of a task, and one of the questions. Other changes keep the first answers.
     fn stored_name(&self, title: &str) -> String {
-        let task = self.played.text.lines().skip_while(|line| !line.starts_with("task"));
-        let is_goal = |line: &&str| line.starts_with("task") || line.starts_with("goal");
-        let mut texts: Vec<&str> = task.filter(is_goal).collect();
-        // The trait `Hash` can give other bytes with another compiler.
-        let mut hasher = StableHasher::default();
-        if !texts.is_empty() {
-            hasher.write(&write_run(&self.played.script.run));
+        let PlayedScenario { text, script, .. } = &self.played;
+        let goals = text.lines().filter(|line| line.starts_with("goal"));
+        let conditions: Vec<&str> = goals.filter_map(|goal| goal.rsplit('"').next()).collect();
+        let mut of_run = StableHasher::default();
+        if !conditions.is_empty() || script.is_level() {
+            of_run.write(&write_run(&script.run));
+            of_run.write(conditions.concat().as_bytes());
         }
-        for beat in &self.played.script.beats {
-            match &beat.says {
-                BeatText::Question { text, choices, .. } => {
-                    texts.push(text);
-                    texts.extend(choices.iter().map(String::as_str));
-                }
-                BeatText::Answer { text, .. } => texts.push(text),
-                BeatText::Caption { .. } => {}
-            }
-        }
-        hasher.write(texts.join("\n").as_bytes());
-        format!("{title}{BEFORE_HASH}{:08x}", hasher.finish() as u32)
+        let questions = script.fingerprint(text).map_or_default(|fingerprint| fingerprint.to_string());
+        format!("{title}{BEFORE_HASH}{}{BEFORE_HASH}{questions}", of_run.finish() as u32)
     }
 }
 
@@ -115,6 +105,11 @@ const BEFORE_HASH: char = '\u{1f}';
 /// The name that a teacher finds in a hand-in, for a name under which the browser stores work.
 pub fn name_for_teacher(stored: &str) -> &str {
     stored.split_once(BEFORE_HASH).map_or(stored, |(title, _)| title)
+}
+
+/// The [fingerprint](recraft_lesson::Script::fingerprint) in such a name, if it is that of a teacher's text with questions.
+pub fn fingerprint_in(stored: &str) -> Option<u32> {
+    stored.rsplit_once(BEFORE_HASH)?.1.parse().ok()
 }
 
 /// Who has asked for a written scenario.

@@ -328,6 +328,7 @@ fn two_texts_with_one_title_have_their_own_first_answers() {
         )
     };
     Lab::open("?practice=3");
+    let mut codes = Vec::new();
     for (tab, (caption, right, choice)) in (1..).zip([("A", "one", 0), ("A", "two", 1), ("B", "one", 0)]) {
         let mut lab = Lab::in_tab(tab, "?preset=three");
         lab.open_text(&text(caption, right));
@@ -335,11 +336,20 @@ fn two_texts_with_one_title_have_their_own_first_answers() {
         answer(&mut lab, tab < 3);
         lab.run("Enter");
         lab.open_dialog(Dialog::HandIn);
-        let works = read(&code(&mut lab, "Ada")).remove(0).unwrap().works;
+        codes.push(code(&mut lab, "Ada"));
+        let works = read(&codes[tab - 1]).remove(0).unwrap().works;
         assert_eq!(
             works,
             [Work { of: "My lesson".into(), answers: vec![Answer::choice(choice)], ..Work::default() }]
         );
+    }
+    for (code, is_other) in codes.iter().zip([false, true, false]) {
+        let mut teacher = marks(&[code]);
+        let file =
+            Piece::Text { place: "mine.scenario".into(), sender: String::new(), text: text("A", "one") };
+        teacher.send(Msg::Marks(MarksMsg::Own(Ok(vec![file]))));
+        teacher.run("wait #marks-csv");
+        assert_eq!(teacher.text("marks-table").contains("other questions or answers"), is_other);
     }
 }
 

@@ -18,7 +18,7 @@ fn chapter(number: u32, choices: &[u32]) -> Vec<Work> {
 }
 
 fn code(name: &str, works: Vec<Work>, extra: usize) -> String {
-    HandIn { name: name.into(), id: name.into(), works, extra }.write().unwrap()
+    HandIn { name: name.into(), id: name.into(), works, extra, ..HandIn::default() }.write().unwrap()
 }
 
 /// The name, the points and the maximum of each student in the saved CSV.
@@ -100,7 +100,7 @@ fn different_answers_give_no_points_until_the_teacher_says_which_came_first() {
     assert_eq!(saved(&mut teacher), [["? Ada", "", "6"]]);
     teacher.run("#marks-case-0-0");
     // This hand-in raises a case that comes before Ada's.
-    let other = HandIn { name: "Zed".into(), id: "Ada".into(), works: chapter(4, &[]), extra: 0 };
+    let other = HandIn { name: "Zed".into(), id: "Ada".into(), works: chapter(4, &[]), ..HandIn::default() };
     add_files(&mut teacher, &[&other.write().unwrap()]);
     assert_eq!(saved(&mut teacher), [["? Zed", "", "6"], ["Ada", "2", "6"]]);
 }

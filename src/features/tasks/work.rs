@@ -186,7 +186,7 @@ mod tests {
     #[test]
     fn an_older_tab_keeps_the_stored_answers_and_the_stored_name() {
         let of = |name: &str, id: &str, works: Vec<Work>| Works {
-            all: HandIn { name: name.into(), id: id.into(), works, extra: 0 },
+            all: HandIn { name: name.into(), id: id.into(), works, ..HandIn::default() },
             is_known: false,
         };
         let lesson = |first, second| answers("02-b", &[first, second]);

@@ -47,6 +47,7 @@ pub(crate) struct AnswerKey {
     pub(crate) asked: Vec<LessonQuestion>,
     /// For each question with choices: the number of the right choice, counted from 0. `None` for other questions.
     pub(crate) right: Vec<Option<u32>>,
+    fingerprint: Option<u32>,
 }
 
 /// A level, as one student has played it.
@@ -117,7 +118,12 @@ impl Assignment {
         lesson.key(edition.unwrap_or(lesson.scenario.setup.edition))
     }
 
-    /// The same, as a tally shows them.
+    /// Whether a student who had the questions with this fingerprint had those of this text.
+    pub(crate) fn has_questions(&self, fingerprint: u32, edition: Option<Edition>) -> bool {
+        self.key(edition).is_some_and(|key| key.fingerprint == Some(fingerprint))
+    }
+
+    /// The questions of the lesson, as a tally shows them.
     pub(crate) fn key_for_tally(&self, edition: Option<Edition>) -> AnswerKey {
         let mut key = self.key(edition).cloned().unwrap_or_default();
         if self.lesson.as_ref().is_some_and(|lesson| lesson.is_drawn()) {
@@ -233,10 +239,13 @@ impl AnswerKey {
             // If the teacher's file names an edition, it was saved after the students got their link.
             scenario.edition_source = EditionSource::Recorded;
         }
-        let report = play_in_its_edition(&scenario.as_of(edition));
+        let scenario = scenario.as_of(edition);
+        let report = play_in_its_edition(&scenario);
         let mut right = Vec::new();
         let mut asked = Vec::<LessonQuestion>::new();
-        for beat in script(report).beats {
+        let script = script(report);
+        let fingerprint = script.fingerprint(&scenario.text);
+        for beat in script.beats {
             match beat.says {
                 BeatText::Question { text, choices, .. } => {
                     right.push(None);
@@ -253,7 +262,7 @@ impl AnswerKey {
                 BeatText::Caption { .. } => {}
             }
         }
-        Self { asked, right }
+        Self { asked, right, fingerprint }
     }
 }
 

@@ -103,7 +103,7 @@ pub fn gradebook(course: &Course, marks: &ClassMarks, class: &ClassList, filling
         book.remark.push_str(signs().space);
         book.remark += Scale::warning_of_list();
     }
-    let doubts = Doubts::of(course, marks, class);
+    let doubts = Doubts::of(course, marks, &column, &grades);
     let Csv { text, formulas } = column.write(&grades, doubts.as_ref(), out_of);
     if formulas > 0 {
         book.remark.push_str(signs().space);
@@ -133,11 +133,21 @@ struct Doubts {
 
 impl Doubts {
     /// `None` if there are none.
-    fn of(course: &Course, marks: &ClassMarks, class: &ClassList) -> Option<Self> {
+    fn of(
+        course: &Course,
+        marks: &ClassMarks,
+        column: &Column<'_>,
+        grades: &[Option<String>],
+    ) -> Option<Self> {
+        let class = column.class;
         let mut cells = vec![String::new(); class.rows.len()];
         let mut general = counting::warnings(course, marks);
         for student in &marks.students {
-            let doubts = one_line(&remarks::doubts(course, marks, student).join(signs().space), usize::MAX);
+            let mut doubts = remarks::doubts(course, marks, student);
+            if let Some(old) = student.row.and_then(|row| column.replaced(row, grades[row].as_ref()?)) {
+                doubts.push(t!("This replaces {old} in the column “{column}”.", old, column = column.head));
+            }
+            let doubts = one_line(&doubts.join(signs().space), usize::MAX);
             match student.row {
                 Some(row) => cells[row] = doubts,
                 None => general.push(with_colon(one_line(&student.name, 60), doubts)),
@@ -219,6 +229,12 @@ impl Column<'_> {
         self.maximum().is_none()
             && cells().any(|cell| cell.contains(|c: char| c.is_alphabetic() || c == '%'))
             && cells().all(|cell| read_points(cell).is_none())
+    }
+
+    /// The points in this row that a different grade overwrites. They can be from another assignment, or entered by hand.
+    fn replaced(&self, row: usize, grade: &str) -> Option<&String> {
+        let old = self.class.rows[row].get(self.place?)?;
+        read_points(old).is_some_and(|old| Some(old) != read_points(grade)).then_some(old)
     }
 
     /// The full marks of the column, if the list states them.

@@ -50,6 +50,7 @@ pub(crate) fn maximums_in_canvas(head: &[String], rows: &[Row]) -> Option<usize>
     let id = head[..width].iter().position(|head| head == "ID");
     let has_only_points = |row: &Row| {
         id.is_some_and(|id| row.get(id).is_some_and(String::is_empty))
+            && row.iter().take(width).filter(|cell| !cell.is_empty()).count() == 1
             && row.iter().skip(width).any(|cell| read_points(cell).is_some())
     };
     by_keyword.or_else(|| rows.iter().take(2).position(has_only_points))
@@ -77,32 +78,42 @@ pub(crate) fn grade_in_worksheet(lines: &[Row]) -> Option<usize> {
     if 2 * rows.len() <= lines.len() || rows.iter().any(|row| word(row) != word(first)) {
         return None;
     }
+    let numbers: BTreeSet<&String> = rows.iter().map(|row| &row[0]).collect();
+    if numbers.len() < rows.len() {
+        return None;
+    }
     let is_constant = |column: &usize| rows.iter().all(|row| row.get(*column) == first.get(*column));
-    // From the right, because an empty column about the student can stand before a constant one, too.
-    let constant = || (2..first.len()).rev().filter(is_constant);
-    let all_grades = |next: usize, fits: &dyn Fn(&str) -> bool| {
-        rows.iter().all(|row| row[next - 1].is_empty() || fits(&row[next - 1]))
+    let constant = || (2..first.len()).filter(is_constant);
+    // A few cells can have a word such as “excused”, or a bonus.
+    let are_grades = |next: usize, fits: &dyn Fn(&str) -> bool| {
+        2 * rows.iter().filter(|row| row[next - 1].is_empty() || fits(&row[next - 1])).count() >= rows.len()
     };
     let is_maximum = |&next: &usize| {
-        // A year or a number of credits is constant, too. Moodle writes decimals, which a spreadsheet can drop, and then whether the
-        // grade can be changed.
-        let is_word = |row: &&Row| row.get(next + 1).is_some_and(|cell| cell.contains(char::is_alphabetic));
-        let is_of_moodle =
-            first[next].contains(['.', ',']) || (first.len() > next + 2 && rows.iter().all(is_word));
-        is_of_moodle
-            && Maximum::read(&first[next]).is_some()
-            && all_grades(next, &|grade| read_points(grade).is_some())
+        let Some(maximum) = Maximum::read(&first[next]) else { return false };
+        are_grades(next, &|grade| read_points(grade).is_some_and(|grade| grade <= maximum.points))
     };
     let is_scale = |&next: &usize| {
         let words = words_in(&first[next]);
         // Neither a date nor the dash in an empty cell is a scale.
         let is_word = |word: &String| word.contains(char::is_alphabetic) && !word.contains(char::is_numeric);
         (words.len() > 1 || words.iter().any(is_word))
-            && all_grades(next, &|grade| words.iter().any(|word| word == grade))
+            && are_grades(next, &|grade| words.iter().any(|word| word == grade))
     };
+    // A year or a number of credits is constant, too. Moodle writes two decimals. A spreadsheet can drop them, but then the next
+    // column still says in words whether the grade can be changed.
+    let has_decimals =
+        |next: &usize| first[*next].rsplit_once(['.', ',']).is_some_and(|(_, last)| last.len() >= 2);
     let has_lines = |next: &usize| words_in(&first[*next]).len() > 1;
-    let next = constant().filter(has_lines).find(is_scale).or_else(|| constant().find(is_maximum));
-    Some(next.or_else(|| constant().find(is_scale))? - 1)
+    let is_like_saved = |next: &usize| {
+        let has_word = |row: &&Row| row.get(next + 1).is_some_and(|cell| cell.contains(char::is_alphabetic));
+        let is_small = read_points(&first[*next]).is_some_and(|points| points <= Points::whole(1_000));
+        is_small && first.len() > next + 2 && rows.iter().all(has_word)
+    };
+    let next = constant().filter(has_decimals).find(is_maximum);
+    let next = next.or_else(|| constant().filter(has_lines).find(is_scale));
+    // From the right, because an empty column about the student can stand before a constant one, too.
+    let next = next.or_else(|| constant().filter(is_like_saved).rfind(is_maximum));
+    Some(next.or_else(|| constant().rfind(is_scale))? - 1)
 }
 
 /// The column of the names in a worksheet, which is the second one. In anonymous marking, that one has the status instead.
@@ -119,7 +130,8 @@ pub(crate) fn names_in_worksheet(rows: &[Row], grade: usize) -> Vec<usize> {
 /// Reads a number with either decimal mark, and perhaps a mark between its thousands. Further decimals are cut off.
 pub(crate) fn read_points(written: &str) -> Option<Points> {
     let (whole, decimals) = written.rsplit_once(['.', ',']).unwrap_or((written, ""));
-    if !decimals.bytes().all(|byte| byte.is_ascii_digit()) {
+    let are_thousands = whole.split(['.', ',']).skip(1).all(|group| group.len() == 3);
+    if !are_thousands || !decimals.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
     let decimals = &decimals[..decimals.len().min(2)];
@@ -240,6 +252,14 @@ mod tests {
             ("Student01,Ada Q,77,2026\nStudent02,Ben O,64,2026", None),
             ("CSE48001,Ada Q,4,5\nCSE48002,Ben O,3,5", None),
             ("student1,Ada Q,,Raft\nstudent2,Ben O,,Raft", None),
+            ("Student01,Ada Q,77,2026,CS,a\nStudent02,Ben O,64,2026,EE,b", None),
+            ("Section 1,Ada Q,,10.00\nSection 1,Ben O,,10.00", None),
+            ("Tutorial 1,Ada Q,77,7.50\nTutorial 2,Ben O,64,7.50", None),
+            (
+                "Participant 1,Ada Q,,100.00,Yes,-,6,7.50\nParticipant 2,Ben O,excused,100.00,Yes,-,5,7.50",
+                Some(2),
+            ),
+            ("Participant 1,Ada Q,,100,Yes,,10.01.2027,-", Some(2)),
             ("s101,Ada Q,,3\ns102,Ben O,,3", None),
             ("user101,Ada Q,48001,2026\nuser102,Ben O,48002,2026", None),
             ("Monday 1,Ada Q,,3\nFriday 2,Ben O,,3", None),

@@ -46,6 +46,14 @@ fn doubts_about_work(mark: &StudentMark, student: &Student) -> Vec<String> {
     if !mark.is_handed_in && !student.hand_ins.is_empty() {
         doubts.push(t!("This is not in the hand-in.").into());
     }
+    if mark.had_other_questions {
+        doubts.push(
+            t!(
+                "The student had other questions or answers than this text. Mark with the text of their link."
+            )
+            .into(),
+        );
+    }
     if mark.endless > 0 {
         doubts.push(t!("A run has too many events, so it was not played to its end.").into());
     }

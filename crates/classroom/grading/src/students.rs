@@ -109,6 +109,8 @@ pub struct StudentMark {
     pub endless: usize,
     /// Whether a hand-in of the student names this work, even if it has nothing in it.
     pub(crate) is_handed_in: bool,
+    /// Whether the student has answered another version of the teacher's text.
+    pub(crate) had_other_questions: bool,
     /// How many other students have handed in the same run.
     pub(crate) equal_runs: usize,
     /// The number of right answers, if the student answered any question.
@@ -321,10 +323,16 @@ impl Register<'_> {
             own.marks[assignment].is_handed_in = true;
             if work.answers.iter().any(|answer| *answer != Answer::Nothing) {
                 own.marks[assignment].note_seed_and_words(counted, &work.answers);
+                let edition = counted.edition_of(&work.answers);
+                if let Some(&(_, fingerprint)) =
+                    hand_in.fingerprints.iter().find(|(name, _)| *name == work.of)
+                {
+                    own.marks[assignment].had_other_questions |= !counted.has_questions(fingerprint, edition);
+                }
                 own.sheets.push(AnswerSheet {
                     hand_in: number,
                     assignment,
-                    edition: counted.edition_of(&work.answers),
+                    edition,
                     chosen: counted.choices(&work.answers),
                 });
             }

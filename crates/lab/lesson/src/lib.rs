@@ -41,8 +41,11 @@ mod role;
 
 use std::fmt;
 
+use std::hash::Hasher;
+
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
 use recraft_sim::command::Command;
+use recraft_sim::hash::StableHasher;
 use recraft_sim::run::{Moment, Run};
 use recraft_sim::world::World;
 
@@ -172,6 +175,27 @@ impl Lesson {
 }
 
 impl Script {
+    /// A hash of the questions in the `source` of this script, and of which choices are right. It is the same in each language,
+    /// although the beats list nodes in the reader's. `None` without questions, and for a level, whose games differ.
+    #[must_use]
+    pub fn fingerprint(&self, source: &str) -> Option<u32> {
+        let questions = source.lines().filter(|line| line.trim_start().starts_with("ask"));
+        let mut words: Vec<String> = questions.flat_map(str::split_whitespace).map(str::to_owned).collect();
+        if words.is_empty() || self.is_level() {
+            return None;
+        }
+        for (index, beat) in self.beats.iter().enumerate() {
+            if let BeatText::Question { choices, .. } = &beat.says {
+                let right = (0..choices.len()).find(|&choice| self.is_right(index, choice));
+                words.extend(right.map(|choice| choice.to_string()));
+            }
+        }
+        // The trait `Hash` can give other bytes with another compiler.
+        let mut hasher = StableHasher::default();
+        hasher.write(words.join(" ").as_bytes());
+        Some(hasher.finish() as u32)
+    }
+
     /// The layout at this beat. That of a caption stays until the next caption.
     #[must_use]
     pub fn layout_at(&self, place: usize) -> Layout {

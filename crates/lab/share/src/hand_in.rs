@@ -8,7 +8,7 @@
 //!
 //! let answers = vec![Answer::choice(1), Answer::Words("A majority is up.".into())];
 //! let work = Work { of: "02-leader-election".into(), answers, ..Work::default() };
-//! let hand_in = HandIn { name: "Ada".into(), id: "48001".into(), works: vec![work], extra: 0 };
+//! let hand_in = HandIn { name: "Ada".into(), id: "48001".into(), works: vec![work], ..HandIn::default() };
 //! let code = hand_in.write().expect("it is short");
 //! assert!(code.starts_with("ReCraftWork"));
 //! assert_eq!(read(&format!("Dear teacher,\n> {code}\nAda")), [Ok(hand_in)]);
@@ -25,7 +25,8 @@
 //! keeps the first answer to each question, so one work can have answers of several editions. All earlier versions are still
 //! read.
 //!
-//! Version 5 adds the number of [extra works](HandIn::extra). A code without any has version 4, because the browser stores all
+//! Version 5 adds the number of [extra works](HandIn::extra) and the [fingerprints](HandIn::fingerprints). A code without
+//! them has version 4, because the browser stores all
 //! work as such a code, and SCORM modules of different ages share that storage.
 
 mod earlier;
@@ -62,10 +63,12 @@ pub struct HandIn {
     pub works: Vec<Work>,
     /// How many of the last works the student has added to those that were asked for.
     pub extra: usize,
+    /// For each work that is a teacher's own text: its name, and the fingerprint of the questions that the student had.
+    pub fingerprints: Vec<(String, u32)>,
 }
 
 /// The content of version 4.
-struct WithoutExtra {
+struct Version4 {
     name: String,
     id: String,
     works: Vec<Work>,
@@ -125,8 +128,8 @@ pub struct SubmittedRun {
     pub at: Moment,
 }
 
-codec_of_record!(HandIn { name, id, works, extra });
-codec_of_record!(WithoutExtra { name, id, works });
+codec_of_record!(HandIn { name, id, works, extra, fingerprints });
+codec_of_record!(Version4 { name, id, works });
 codec_of_record!(Work { of, answers, played, practised });
 codec_of_record!(Practised { template, seed, edition, fingerprint, answer });
 codec_of_choice!(Answer {
@@ -196,8 +199,10 @@ impl HandIn {
             played.run = played.run.without_names();
         }
         let (version, content) = match short {
-            Self { name, id, works, extra: 0 } => (4, codec::write(&WithoutExtra { name, id, works })),
-            with_extra => (VERSION, codec::write(&with_extra)),
+            Self { name, id, works, extra: 0, fingerprints } if fingerprints.is_empty() => {
+                (4, codec::write(&Version4 { name, id, works }))
+            }
+            longer => (VERSION, codec::write(&longer)),
         };
         let mut bytes = vec![version];
         write_number(content.len() as u64, &mut bytes);
@@ -276,9 +281,12 @@ fn one(text: &str) -> Result<HandIn, HandInError> {
     let hand_in = match version {
         1 => earlier::read_version_1(content),
         2 | 3 => earlier::read_version_3(content),
-        4 => {
-            codec::read(content).map(|WithoutExtra { name, id, works }| HandIn { name, id, works, extra: 0 })
-        }
+        4 => codec::read(content).map(|Version4 { name, id, works }| HandIn {
+            name,
+            id,
+            works,
+            ..HandIn::default()
+        }),
         _ => codec::read(content),
     };
     let mut hand_in: HandIn = hand_in.map_err(|_: Unreadable| HandInError::Damaged)?;

@@ -35,7 +35,7 @@ pub fn run(students: u32) -> u64 {
             _ => (format!("from s{id}@u.example.txt"), format!("{last}, {first}"), None),
         };
         let works = vec![Work { of: "lesson".into(), answers: vec![Answer::choice(1)], ..Work::default() }];
-        let hand_in = HandIn { name, id: id.unwrap_or_default(), works, extra: 0 };
+        let hand_in = HandIn { name, id: id.unwrap_or_default(), works, ..HandIn::default() };
         found.push(Found { place, sender: String::new(), what: Ok(hand_in) });
     }
     let (Ok(list), Ok(lesson)) = (ClassList::read(&list), parse(LESSON)) else { return 0 };

@@ -15,7 +15,7 @@ use recraft_share::hand_in::{HandIn as Code, NAME_MAX, SubmittedRun, Work};
 
 use super::answer_notes;
 use super::work::{Works, is_empty, on_stage};
-use crate::activity::{Activity, Event, name_for_teacher};
+use crate::activity::{Activity, Event, fingerprint_in, name_for_teacher};
 use crate::browser;
 use crate::features::lessons::assignment::Assignment;
 use crate::features::lessons::homework::open_questions;
@@ -304,11 +304,14 @@ impl HandIn {
         if self.everything {
             works.extend(self.others().into_iter().cloned());
         }
+        let mut fingerprints = Vec::new();
         for work in &mut works {
-            work.of = name_for_teacher(&work.of).to_owned();
+            let name = name_for_teacher(&work.of).to_owned();
+            fingerprints.extend(fingerprint_in(&work.of).map(|fingerprint| (name.clone(), fingerprint)));
+            work.of = name;
         }
         let extra = works.len() - self.own.len();
-        match (Code { name: name.into(), id: id.into(), works, extra }).write() {
+        match (Code { name: name.into(), id: id.into(), works, extra, fingerprints }).write() {
             Ok(code) => self.code = code,
             Err(bad) => self.problem = Some(bad.to_string()),
         }

@@ -14,9 +14,14 @@ const CLASS: &str = "First name,Last name,ID number,Email address\nAda,Quill,480
                      Jon,Zed,48013,jon@u.example\nJörg,Müller,48014,jm@u.example\n";
 
 fn solved(name: &str, id: &str) -> String {
-    HandIn { name: name.into(), id: id.into(), works: vec![work("stop-a-cluster", SOLVED)], extra: 0 }
-        .write()
-        .expect("it is short")
+    HandIn {
+        name: name.into(),
+        id: id.into(),
+        works: vec![work("stop-a-cluster", SOLVED)],
+        ..HandIn::default()
+    }
+    .write()
+    .expect("it is short")
 }
 
 /// Marks these files in a zip. An empty class list is none.
@@ -495,6 +500,9 @@ fn a_gradebook_has_the_doubts_until_they_are_gone() {
     let head = first.lines().next().expect("a head");
     assert!(head.contains("Final Grade") && head.contains("Kim Park: Not in the class list."), "{head}");
     assert!(first.ends_with(",A,1,1 other student has the same run.\r\n"), "{first}");
+    let by_hand =
+        out(&grade("class-doubts", &files[..1], format!("{canvas}0.5").as_bytes(), &["--gradebook"]));
+    assert!(by_hand.contains(",A,1,This replaces 0.5 in the column"), "{by_hand}");
     let again = grade("class-doubts", &files[..1], first.as_bytes(), &["--gradebook"]);
     assert_eq!(out(&again), format!("{canvas}1\r\n"));
 }

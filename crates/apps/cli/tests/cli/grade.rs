@@ -229,7 +229,9 @@ fn a_class_list_says_who_is_who_and_gets_the_points() {
     let folder = folder("grade-class");
     let hand_in = |id: &str, lines: &str| {
         let works = vec![work("stop-a-cluster", lines)];
-        HandIn { name: "Wei Zhang".into(), id: id.into(), works, extra: 0 }.write().expect("it is short")
+        HandIn { name: "Wei Zhang".into(), id: id.into(), works, ..HandIn::default() }
+            .write()
+            .expect("it is short")
     };
     let handed_in = folder.join("handed-in");
     fs::create_dir(&handed_in).expect("it can be created");

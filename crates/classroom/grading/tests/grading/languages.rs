@@ -70,6 +70,6 @@ fn students_hand_in_the_same_answers_in_every_language() {
 fn a_student_number_can_have_full_width_digits() {
     let course: Course = [Assignment::quiz(QUIZ.into(), QUIZ.into(), Vec::new())].into_iter().collect();
     let works = vec![Work { of: QUIZ.into(), ..Work::default() }];
-    let hand_in = HandIn { name: "张三".into(), id: "Ａ１０１".into(), works, extra: 0 };
+    let hand_in = HandIn { name: "张三".into(), id: "Ａ１０１".into(), works, ..HandIn::default() };
     assert_eq!(grade(&course, vec![found(hand_in)], Class::default(), HOST).students[0].id, "A101");
 }

@@ -53,12 +53,17 @@ codec_of_choice!(Answer3 { 0 => Nothing, 1 => Choice(choice), 2 => Words(words),
 
 pub(super) fn read_version_1(content: &[u8]) -> Result<HandIn, Unreadable> {
     let HandIn1 { name, works } = codec::read(content)?;
-    Ok(HandIn { name, id: String::new(), works: works.into_iter().map(Work::from).collect(), extra: 0 })
+    Ok(HandIn {
+        name,
+        id: String::new(),
+        works: works.into_iter().map(Work::from).collect(),
+        ..HandIn::default()
+    })
 }
 
 pub(super) fn read_version_3(content: &[u8]) -> Result<HandIn, Unreadable> {
     let HandIn3 { name, id, works } = codec::read(content)?;
-    Ok(HandIn { name, id, works: works.into_iter().map(Work::from).collect(), extra: 0 })
+    Ok(HandIn { name, id, works: works.into_iter().map(Work::from).collect(), ..HandIn::default() })
 }
 
 impl From<Work1> for Work {

@@ -37,7 +37,7 @@ fn hand_in() -> HandIn {
             Work { of: "stop-a-cluster".into(), played: Some(SubmittedRun { run, at }), ..Work::default() },
             Work { of: "practice".into(), practised, ..Work::default() },
         ],
-        extra: 0,
+        ..HandIn::default()
     }
 }
 
