@@ -266,14 +266,14 @@ impl AnswerKey {
     }
 }
 
-/// The assignment that a work belongs to: by its name, or by the beginning of its run.
-pub(crate) fn assignment_of(course: &Course, of: &str, played: Option<&SubmittedRun>) -> Option<usize> {
-    let is_named = |one: &Assignment| one.name == of || one.title == of;
-    let begins_so = |one: &Assignment| {
-        one.judge.as_ref().zip(played).is_some_and(|(judge, played)| judge.is_attempt(&played.run))
-    };
+/// The assignment that has the name or the title of a work.
+pub(crate) fn assignment_named(course: &Course, of: &str) -> Option<usize> {
     let present = present_name(of);
-    let by_name =
-        course.iter().position(is_named).or_else(|| course.iter().position(|one| one.name == present));
-    by_name.or_else(|| course.iter().position(begins_so))
+    let by_name = course.iter().position(|one| one.name == of || one.title == of);
+    by_name.or_else(|| course.iter().position(|one| one.name == present))
+}
+
+/// The task that begins like this run. A saved run can lack a title, and a teacher can have changed one.
+pub(crate) fn assignment_beginning_like(course: &Course, played: &SubmittedRun) -> Option<usize> {
+    course.iter().position(|one| one.judge.as_ref().is_some_and(|judge| judge.is_attempt(&played.run)))
 }

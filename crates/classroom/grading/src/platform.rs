@@ -100,14 +100,15 @@ pub(crate) fn grade_in_worksheet(lines: &[Row]) -> Option<usize> {
             && are_grades(next, &|grade| words.iter().any(|word| word == grade))
     };
     // A year or a number of credits is constant, too. Moodle writes two decimals. A spreadsheet can drop them, but then the next
-    // column still says in words whether the grade can be changed.
+    // column still says in words whether the grade can be changed, unless the teacher has deleted the rest.
     let has_decimals =
         |next: &usize| first[*next].rsplit_once(['.', ',']).is_some_and(|(_, last)| last.len() >= 2);
     let has_lines = |next: &usize| words_in(&first[*next]).len() > 1;
     let is_like_saved = |next: &usize| {
         let has_word = |row: &&Row| row.get(next + 1).is_some_and(|cell| cell.contains(char::is_alphabetic));
         let is_small = read_points(&first[*next]).is_some_and(|points| points <= Points::whole(1_000));
-        is_small && first.len() > next + 2 && rows.iter().all(has_word)
+        let is_trimmed = first.len() == next + 1 && rows.iter().all(|row| row[next - 1].is_empty());
+        is_small && (is_trimmed || (first.len() > next + 2 && rows.iter().all(has_word)))
     };
     let next = constant().filter(has_decimals).find(is_maximum);
     let next = next.or_else(|| constant().filter(has_lines).find(is_scale));
@@ -260,6 +261,7 @@ mod tests {
                 Some(2),
             ),
             ("Participant 1,Ada Q,,100,Yes,,10.01.2027,-", Some(2)),
+            ("Participant 1,Ada Q,,MIT,Submitted,,100", Some(5)),
             ("s101,Ada Q,,3\ns102,Ben O,,3", None),
             ("user101,Ada Q,48001,2026\nuser102,Ben O,48002,2026", None),
             ("Monday 1,Ada Q,,3\nFriday 2,Ben O,,3", None),

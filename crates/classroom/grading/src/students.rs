@@ -15,7 +15,7 @@ use recraft_sim::{codec, codec_of_record};
 
 use crate::answers::AnswerSheet;
 use crate::counting::assigned_works;
-use crate::course::{Assignment, Chosen, Course, assignment_of};
+use crate::course::{Assignment, Chosen, Course, assignment_beginning_like, assignment_named};
 use crate::judged::{Done, Job, Judged};
 use crate::lookup::Lookup;
 use crate::owner::{Owner, Owners, typed};
@@ -310,8 +310,21 @@ impl Register<'_> {
                 id
             ));
         }
-        for work in hand_in.works {
-            let Some(assignment) = assignment_of(course, &work.of, work.played.as_ref()) else {
+        let assigned = hand_in.assigned().len();
+        for (index, work) in hand_in.works.into_iter().enumerate() {
+            let fingerprint =
+                hand_in.fingerprints.iter().find(|(name, _)| *name == work.of).map(|&(_, own)| own);
+            let has_other_questions = |assignment: usize| {
+                let edition = course[assignment].edition_of(&work.answers);
+                fingerprint.is_some_and(|own| !course[assignment].has_questions(own, edition))
+            };
+            let named = assignment_named(course, &work.of);
+            // Many tasks begin alike. Extra work, and a text with other questions, are certainly not this one.
+            let alike = || {
+                let played = work.played.as_ref().filter(|_| index < assigned)?;
+                assignment_beginning_like(course, played).filter(|&alike| !has_other_questions(alike))
+            };
+            let Some(assignment) = named.or_else(alike) else {
                 let name = present_name(&work.of);
                 let title =
                     self.class.titles.iter().find(|(known, _)| *known == name).map(|(_, title)| title);
@@ -320,19 +333,21 @@ impl Register<'_> {
                 continue;
             };
             let counted = &course[assignment];
+            if named.is_none() && !work.of.is_empty() {
+                own.doubts.push(t!(
+                    "“{name}” counts as “{title}”, because its run begins in the same way.",
+                    name = one_line(&work.of, 80),
+                    title = counted.title
+                ));
+            }
             own.marks[assignment].is_handed_in = true;
             if work.answers.iter().any(|answer| *answer != Answer::Nothing) {
                 own.marks[assignment].note_seed_and_words(counted, &work.answers);
-                let edition = counted.edition_of(&work.answers);
-                if let Some(&(_, fingerprint)) =
-                    hand_in.fingerprints.iter().find(|(name, _)| *name == work.of)
-                {
-                    own.marks[assignment].had_other_questions |= !counted.has_questions(fingerprint, edition);
-                }
+                own.marks[assignment].had_other_questions |= has_other_questions(assignment);
                 own.sheets.push(AnswerSheet {
                     hand_in: number,
                     assignment,
-                    edition,
+                    edition: counted.edition_of(&work.answers),
                     chosen: counted.choices(&work.answers),
                 });
             }

@@ -448,6 +448,26 @@ fn a_hand_in_for_something_else_is_explained_in_every_format() {
 }
 
 #[test]
+fn another_task_with_the_same_start_counts_only_with_a_remark() {
+    let last_week = Work { of: "Week 1".into(), ..work("stop-a-cluster", SOLVED) };
+    let table = |hand_in: HandIn| {
+        let code = HandIn { name: "Ada".into(), ..hand_in }.write().expect("it is short");
+        out(&grade("class-weeks", &[("a.txt", &code)], b"", &[]))
+    };
+    let renamed = table(HandIn { works: vec![last_week.clone()], ..HandIn::default() });
+    assert!(
+        renamed.contains("1 / 1") && renamed.contains("“Week 1” counts as “Stop a cluster”"),
+        "{renamed}"
+    );
+    let works = vec![work("stop-a-cluster", "crash n1"), last_week.clone()];
+    let extra = table(HandIn { works, extra: 1, ..HandIn::default() });
+    assert!(extra.contains("0 / 1") && extra.contains("Not counted: “Week 1”"), "{extra}");
+    let fingerprints = vec![("Week 1".into(), 7)];
+    let with_questions = table(HandIn { works: vec![last_week], fingerprints, ..HandIn::default() });
+    assert!(!with_questions.contains("1 / 1") && with_questions.contains("Not counted"), "{with_questions}");
+}
+
+#[test]
 fn a_worksheet_in_any_language_gets_its_grades() {
     let files = [("a.txt", &*solved("Ada Quill", ""))];
     for worksheet in [
