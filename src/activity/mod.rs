@@ -20,13 +20,12 @@
 mod arrival;
 mod open;
 mod opening;
+mod own_name;
 mod question_link;
 mod stored;
 #[cfg(test)]
 mod tests;
 mod way_back;
-
-use std::hash::Hasher;
 
 use recraft_lesson::Layout;
 use recraft_protocol::edition::Edition;
@@ -34,8 +33,6 @@ use recraft_scenario::chapters::{ChapterWork, teaching_step};
 use recraft_scenario::rulebook::LineRun;
 use recraft_session::{LessonCard, RulebookPage, Session};
 use recraft_share::hand_in::{Answer, Practised};
-use recraft_sim::codec::write_run;
-use recraft_sim::hash::StableHasher;
 use recraft_worker::PlayedScenario;
 
 use crate::log_session::LogSession;
@@ -43,6 +40,7 @@ use crate::log_session::LogSession;
 pub use arrival::Arrival;
 pub use open::{Activities, Opened, Visit};
 pub use opening::{Opening, Setting, StartAt};
+pub use own_name::OwnName;
 pub use question_link::{QuestionLink, Seed};
 pub use recraft_session::Event;
 pub use way_back::{Kept, Returned, Shelves};
@@ -82,34 +80,6 @@ impl Written {
     const fn edition(&self) -> Edition {
         self.played.script.run.setup.edition
     }
-
-    /// The name under which the browser stores its answers. Many texts have the same title, such as the one that the editor
-    /// suggests. So the name also has a hash of the start and the goals of a task, and one of the questions. Other changes keep the first answers.
-    fn stored_name(&self, title: &str) -> String {
-        let PlayedScenario { text, script, .. } = &self.played;
-        let goals = text.lines().filter(|line| line.starts_with("goal"));
-        let conditions: Vec<&str> = goals.filter_map(|goal| goal.rsplit('"').next()).collect();
-        let mut of_run = StableHasher::default();
-        if !conditions.is_empty() || script.is_level() {
-            of_run.write(&write_run(&script.run));
-            of_run.write(conditions.concat().as_bytes());
-        }
-        let questions = script.fingerprint(text).map_or_default(|fingerprint| fingerprint.to_string());
-        format!("{title}{BEFORE_HASH}{}{BEFORE_HASH}{questions}", of_run.finish() as u32)
-    }
-}
-
-/// No title has this character.
-const BEFORE_HASH: char = '\u{1f}';
-
-/// The name that a teacher finds in a hand-in, for a name under which the browser stores work.
-pub fn name_for_teacher(stored: &str) -> &str {
-    stored.split_once(BEFORE_HASH).map_or(stored, |(title, _)| title)
-}
-
-/// The [fingerprint](recraft_lesson::Script::fingerprint) in such a name, if it is that of a teacher's text with questions.
-pub fn fingerprint_in(stored: &str) -> Option<u32> {
-    stored.rsplit_once(BEFORE_HASH)?.1.parse().ok()
 }
 
 /// Who has asked for a written scenario.
@@ -226,7 +196,7 @@ impl Activity {
     pub fn counts_as(&self, session: &Session) -> Option<String> {
         match self {
             Self::Course(name) | Self::Library(name) => Some(name.clone()),
-            Self::Written(written) => Some(written.stored_name(&session.title())),
+            Self::Written(written) => Some(OwnName::of(&session.title(), &written.played).to_string()),
             Self::FirstScreen
             | Self::Free
             | Self::Example

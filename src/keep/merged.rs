@@ -27,6 +27,8 @@ pub trait Merge: Default {
 #[derive(Default)]
 pub struct Merged<T> {
     value: T,
+    /// What follows the key, if the value is that of one of several people.
+    owner: String,
     /// What the storage had when this page last read or wrote it.
     seen: Option<String>,
     /// Whose value it is. After they have left, it is no longer stored.
@@ -43,14 +45,23 @@ impl<T> Deref for Merged<T> {
 
 impl<T: Merge> Merged<T> {
     pub fn stored() -> Self {
-        let mut merged = Self { student: Student::present(), ..Self::default() };
+        Self::stored_for("")
+    }
+
+    /// The value of the person with this id, apart from those of all others.
+    pub fn stored_for(owner: &str) -> Self {
+        let mut merged = Self { owner: owner.into(), student: Student::present(), ..Self::default() };
         merged.refresh();
         merged
     }
 
+    fn key(&self) -> String {
+        if self.owner.is_empty() { T::KEY.0.into() } else { format!("{} {}", T::KEY.0, self.owner) }
+    }
+
     /// Takes what other tabs have stored.
     pub fn refresh(&mut self) {
-        let stored = get(Storage::Local, T::KEY.0);
+        let stored = get(Storage::Local, &self.key());
         if stored == self.seen {
             return;
         }
@@ -69,7 +80,7 @@ impl<T: Merge> Merged<T> {
             return;
         }
         let Some(text) = self.value.write() else { return };
-        if set(Storage::Local, T::KEY.0, Some(&text)) {
+        if set(Storage::Local, &self.key(), Some(&text)) {
             self.seen = Some(text);
             self.value.note_stored();
         } else {

@@ -95,7 +95,7 @@ pub fn on_other_tab(on_news: impl Fn() + 'static) -> Option<Listener> {
         if key.is_none_or(|key| {
             key == STUDENT_MARK.0
                 || key == LECTURES.0
-                || MERGED_OF_STUDENT.iter().any(|merged| merged.0 == key)
+                || MERGED_OF_STUDENT.iter().any(|merged| key.split(' ').next() == Some(merged.0))
         }) {
             on_news();
         }

@@ -24,7 +24,7 @@ pub(super) const STUDENT_MARK_OF_TAB: OfTab = OfTab::named("recraft-next-student
 /// The phrases that were used last. The next log is read with them.
 pub const USED_PHRASES: LastWins = LastWins("log-phrases");
 
-/// The answers and attempts. The first answer to a question stays.
+/// The answers and attempts. The first answer to a question stays. In a SCORM module, each student has their own.
 pub const WORK: MergedKey = MergedKey("recraft-work");
 /// The place in each lesson. A finished lesson stays finished. The page of a SCORM module reads and writes it, too.
 pub const PROGRESS: MergedKey = MergedKey("recraft-lessons");

@@ -243,6 +243,7 @@ fn column(gradebook: &Gradebook, thresholds: &[Option<u32>], on: &Callback<Msg>)
         .class("select")
         .id("marks-column")
         .on_change(on.reform(|event: Event| Msg::Marks(MarksMsg::Column(value_of(&event)))))
+        .child(gradebook.column.is_empty().then(|| option(&gradebook.column).attr("disabled", true)))
         .children(gradebook.columns.iter().map(option));
     let choice = el("label").class("row").child(t!("Column for the points")).child(select);
     let mut row = div("row");

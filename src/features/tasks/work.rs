@@ -6,8 +6,8 @@ use recraft_scenario::chapters::present_name;
 use recraft_session::{Session, Solution};
 use recraft_share::hand_in::{Answer, HandIn, SubmittedRun, Work, read};
 
-use crate::activity::{Activity, answer_of};
-use crate::keep::{self, Merge, MergedKey};
+use crate::activity::{Activity, OwnName, answer_of};
+use crate::keep::{self, Merge, Merged, MergedKey};
 
 /// The user's work on the stage. `None` if there are neither questions nor a task.
 pub fn on_stage(activity: &Activity, session: &Session) -> Option<Work> {
@@ -55,9 +55,6 @@ impl Merge for Works {
         if !self.is_known {
             self.all.name = stored.name;
             self.all.id = stored.id;
-        } else if !stored.id.is_empty() && stored.id != self.all.id {
-            // The platform has named another student in that tab.
-            return;
         }
         let own = std::mem::replace(&mut self.all.works, stored.works);
         for work in own {
@@ -92,14 +89,21 @@ fn fill_gaps(work: &mut Work, other: Work) {
 }
 
 impl Works {
-    /// Notes who the student is. The work of another student is not kept.
-    pub fn belong_to(&mut self, id: &str, name: &str) {
-        let was_unknown = self.all.id.is_empty() && (self.all.name.is_empty() || self.all.name == name);
-        if self.all.id != id && !was_unknown {
-            self.all.works.clear();
-        }
-        (self.all.id, self.all.name) = (id.to_owned(), name.to_owned());
-        self.is_known = true;
+    /// The work of a student whom a learning platform has named. Each has their own, apart from what anybody has done in this
+    /// browser outside a module.
+    pub fn of_platform(id: &str, name: &str) -> Merged<Self> {
+        let mut own = Merged::<Self>::stored_for(id);
+        own.change(|own| {
+            // Earlier modules kept the work of their last student in the shared place.
+            let shared = Merged::<Self>::stored();
+            if own.all.works.is_empty() && shared.all.id == id {
+                own.all.works.clone_from(&shared.all.works);
+            }
+            (own.all.id, own.all.name) = (id.to_owned(), name.to_owned());
+            own.is_known = true;
+            false
+        });
+        own
     }
 
     pub fn of(&self, name: &str) -> Option<&Work> {
@@ -112,6 +116,27 @@ impl Works {
         let (Some(earlier), None) = (self.of(title), self.of(name)) else { return false };
         self.all.works.push(Work { of: name.to_owned(), ..earlier.clone() });
         true
+    }
+
+    /// A teacher has changed only the questions or only the task of a text. Takes the work on the other part from an earlier version.
+    /// A text without a title has another one in each language. Returns whether anything has changed.
+    pub fn adopt_unchanged_part(&mut self, name: &str, has_title: bool) -> bool {
+        let now = OwnName::read(name);
+        let mut adopted = Work { of: name.to_owned(), ..Work::default() };
+        // The latest attempt counts, and the first answers.
+        for work in &self.all.works {
+            let earlier = OwnName::read(&work.of);
+            if has_title && earlier.title != now.title {
+                continue;
+            }
+            if now.task.is_some() && earlier.task == now.task && work.played.is_some() {
+                adopted.played.clone_from(&work.played);
+            }
+            if now.questions.is_some() && earlier.questions == now.questions {
+                fill_gaps(&mut adopted, Work { answers: work.answers.clone(), ..Work::default() });
+            }
+        }
+        self.of(name).is_none() && self.note(adopted)
     }
 
     /// The work together with what was stored of the same lesson. The first answer to a question counts.
@@ -162,14 +187,41 @@ mod tests {
     }
 
     #[test]
-    fn the_work_of_another_student_is_not_kept() {
-        let mut works = Works::default();
-        works.belong_to("1", "Ada");
-        works.note(answers("02-b", &[Answer::choice(1)]));
-        works.belong_to("1", "Ada L.");
-        assert_eq!(works.all.works.len(), 1);
-        works.belong_to("2", "Ben");
-        assert!(works.all.works.is_empty() && works.all.name == "Ben");
+    fn each_student_of_a_platform_has_their_own_work() {
+        let lesson = |choice| answers("02-b", &[Answer::choice(choice)]);
+        Merged::<Works>::stored().change(|anybody| anybody.note(lesson(0)));
+        for (id, choice) in [("1", 1), ("2", 2)] {
+            let mut own = Works::of_platform(id, "Ada");
+            assert!(own.all.works.is_empty());
+            own.change(|own| own.note(lesson(choice)));
+        }
+        assert_eq!(Works::of_platform("1", "Ada L.").all.works, [lesson(1)]);
+        let mut shared = Merged::<Works>::stored();
+        assert_eq!(shared.all.works, [lesson(0)]);
+        // As an earlier module has stored it.
+        shared.change(|shared| {
+            shared.all.id = "3".into();
+            true
+        });
+        assert_eq!(Works::of_platform("3", "Cy").all.works, [lesson(0)]);
+    }
+
+    #[test]
+    fn a_changed_text_keeps_the_work_on_its_unchanged_part() {
+        let name = |title, task, questions| {
+            OwnName { title, task: Some(task), questions: Some(questions) }.to_string()
+        };
+        let played = Some(SubmittedRun { run: Preset::Three.run(4), at: Moment { at_us: 5, given: 0 } });
+        let adopted = |name: String, has_title| {
+            let mut works = Works::default();
+            works.note(Work { played: played.clone(), ..answers("A\u{1f}1\u{1f}1", &[Answer::choice(1)]) });
+            works.adopt_unchanged_part(&name, has_title);
+            works.of(&name).map_or_default(|work| (work.played.is_some(), work.answers.len()))
+        };
+        assert_eq!(adopted(name("A", 1, 2), true), (true, 0));
+        assert_eq!(adopted(name("A", 2, 1), true), (false, 1));
+        assert_eq!(adopted(name("B", 1, 1), true), (false, 0));
+        assert_eq!(adopted(name("B", 1, 1), false), (true, 1));
     }
 
     fn quiz(choices: &[u32]) -> Work {
@@ -192,16 +244,11 @@ mod tests {
         let lesson = |first, second| answers("02-b", &[first, second]);
         let stored = of("Zoë", "123", vec![quiz(&[0, 1]), lesson(Answer::choice(1), Answer::Nothing)]);
         let mut older = of("Zo", "12", vec![lesson(Answer::choice(0), Answer::choice(2)), quiz(&[0, 2, 2])]);
-        older.merge(stored.clone());
+        older.merge(stored);
         assert_eq!(
             older,
             of("Zoë", "123", vec![quiz(&[0, 1, 2]), lesson(Answer::choice(1), Answer::choice(2))])
         );
-
-        let mut of_platform = Works::default();
-        of_platform.belong_to("7", "Ben");
-        of_platform.merge(stored);
-        assert_eq!((of_platform.all.name.as_str(), of_platform.all.works.len()), ("Ben", 0));
     }
 
     #[test]

@@ -63,6 +63,17 @@ pub fn gradebook(course: &Course, marks: &ClassMarks, class: &ClassList, filling
         .map_or_else(|| new_head(class, filling.column.unwrap_or(title)), |place| class.head[place].clone());
     let mut book = Gradebook { column: head.clone(), columns: columns(class, title), ..Gradebook::default() };
     let column = Column { class, head, place };
+    let wanted = filling.column.unwrap_or(title).to_lowercase();
+    let namesakes =
+        class.head.iter().filter(|head| Heading::read(head).title.to_lowercase() == wanted).count();
+    let is_guess = namesakes > 1 && column.head.to_lowercase() != wanted;
+    if is_guess && !matches!(class.platform, Platform::Worksheet { .. }) {
+        let remark = t!(
+            "Several columns have the title “{title}”. Choose one.",
+            title = one_line(filling.column.unwrap_or(title), 60)
+        );
+        return Gradebook { remark, column: String::new(), ..book };
+    }
     let scale = place.and_then(|place| Scale::of(class, place));
     if let Some(scale) = &scale {
         book.steps = scale.steps().to_vec();

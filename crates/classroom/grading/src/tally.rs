@@ -1,5 +1,6 @@
 //! For each question, how many students chose which answer.
 
+use recraft_i18n::punctuation::{signs, with_colon};
 use recraft_i18n::t;
 use recraft_i18n::wide::is_in_word;
 use recraft_scenario::parse;
@@ -8,7 +9,7 @@ use recraft_sim::order::Order as _;
 
 use crate::course::{AnswerKey, Chosen};
 use crate::table::one_line;
-use crate::{Assignment, ClassMarks, Course};
+use crate::{Assignment, ClassMarks, Course, remarks};
 
 /// The answers of a class to one question.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -150,7 +151,7 @@ pub fn hardest(tallies: &[Tally]) -> Vec<&Tally> {
     wrong
 }
 
-/// The tallies for the terminal.
+/// The tallies for the terminal, and then the doubts about the answers in them.
 #[must_use]
 pub fn text(course: &Course, marks: &ClassMarks) -> String {
     let mut text = String::new();
@@ -164,6 +165,12 @@ pub fn text(course: &Course, marks: &ClassMarks) -> String {
         for Share { answer, is_right, students } in answers {
             text +=
                 &format!("  {students:>5} {} {}\n", if is_right { '✓' } else { ' ' }, one_line(&answer, 200));
+        }
+    }
+    for student in &marks.students {
+        let doubts = remarks::doubts(course, marks, student).join(signs().space);
+        if !doubts.is_empty() {
+            text += &format!("{}\n", one_line(&with_colon(&student.name, doubts), usize::MAX));
         }
     }
     text

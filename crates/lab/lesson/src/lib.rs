@@ -180,7 +180,8 @@ impl Script {
     #[must_use]
     pub fn fingerprint(&self, source: &str) -> Option<u32> {
         let questions = source.lines().filter(|line| line.trim_start().starts_with("ask"));
-        let mut words: Vec<String> = questions.flat_map(str::split_whitespace).map(str::to_owned).collect();
+        let quoted = questions.flat_map(|line| line.split(['"', '“', '”']).skip(1).step_by(2));
+        let mut words: Vec<String> = quoted.map(str::to_owned).collect();
         if words.is_empty() || self.is_level() {
             return None;
         }
@@ -192,7 +193,7 @@ impl Script {
         }
         // The trait `Hash` can give other bytes with another compiler.
         let mut hasher = StableHasher::default();
-        hasher.write(words.join(" ").as_bytes());
+        hasher.write(words.join("\n").as_bytes());
         Some(hasher.finish() as u32)
     }
 

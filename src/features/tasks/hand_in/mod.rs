@@ -15,7 +15,7 @@ use recraft_share::hand_in::{HandIn as Code, NAME_MAX, SubmittedRun, Work};
 
 use super::answer_notes;
 use super::work::{Works, is_empty, on_stage};
-use crate::activity::{Activity, Event, fingerprint_in, name_for_teacher};
+use crate::activity::{Activity, Event, OwnName};
 use crate::browser;
 use crate::features::lessons::assignment::Assignment;
 use crate::features::lessons::homework::open_questions;
@@ -75,15 +75,11 @@ pub struct HandIn {
 
 impl HandIn {
     pub fn stored(asks: Option<Asks>) -> Self {
-        let mut works = Merged::<Works>::stored();
         let student = keep::STUDENT_OF_PLATFORM.text();
-        if let Some((id, name)) = student.as_deref().and_then(|student| student.split_once('\n')) {
-            works.change(|works| {
-                works.belong_to(id, name);
-                // The work of the student before stays in the storage until this one has done something.
-                false
-            });
-        }
+        let works = match student.as_deref().and_then(|student| student.split_once('\n')) {
+            Some((id, name)) => Works::of_platform(id, name),
+            None => Merged::stored(),
+        };
         Self { works, asks, ..Self::default() }
     }
 
@@ -94,16 +90,10 @@ impl HandIn {
 
     /// Keeps the answers, or the latest attempt, of the lesson or task on the stage.
     pub fn hear(&mut self, event: Event, page: &mut Page) {
-        self.take_stored_attempt(event, page);
-        // A platform has the earlier score itself, and another of its modules can have the same title.
-        let had_title = matches!(page.activity(), Activity::Library(_))
-            || (page.activity().asker().is_some() && !self.works.is_known);
-        if event == Event::Opened
-            && had_title
-            && let Some(name) = page.activity().counts_as(&page.session)
-        {
-            self.works.change(|works| works.adopt(&page.session.title(), &name));
+        if event == Event::Opened {
+            self.adopt_earlier_work(page);
         }
+        self.take_stored_attempt(event, page);
         let Some(work) = on_stage(page.activity(), &page.session) else { return };
         let is_figure = page.embedded.is_some() && page.activity().is_scenario();
         let has_earlier = self.works.of(&work.of).is_some();
@@ -125,6 +115,21 @@ impl HandIn {
             | Event::AnsweredWrongly
             | Event::HarmSearchEnded => {}
         }
+    }
+
+    /// Finds the work on the scenario that has opened if it is stored under another name.
+    fn adopt_earlier_work(&mut self, page: &Page) {
+        let Some(name) = page.activity().counts_as(&page.session) else { return };
+        let title = page.session.title();
+        self.works.change(|works| match page.activity() {
+            Activity::Library(_) => works.adopt(&title, &name),
+            // A platform has the earlier score itself, and another of its modules can have the same title.
+            Activity::Written(written) => {
+                works.adopt_unchanged_part(&name, written.played.title.is_some())
+                    || (!works.is_known && works.adopt(&title, &name))
+            }
+            _ => false,
+        });
     }
 
     /// Gives the task on the stage the attempt of an earlier visit or of another tab. So a worse attempt never replaces a
@@ -277,11 +282,11 @@ impl HandIn {
 
     /// The work of other lessons and tasks.
     fn others(&self) -> Vec<&Work> {
-        let mut names: Vec<&str> = self.own.iter().map(|own| name_for_teacher(&own.of)).collect();
+        let mut names: Vec<&str> = self.own.iter().map(|own| OwnName::read(&own.of).title).collect();
         let mut others = Vec::new();
         // A teacher cannot tell two works with one title apart, so only the latest is added.
         for work in self.works().iter().rev() {
-            let name = name_for_teacher(&work.of);
+            let name = OwnName::read(&work.of).title;
             // What is stored under the title of a chapter is there under its name, too.
             if !names.contains(&name) && ChapterWork::of_earlier_name(&work.of).is_none() {
                 names.push(name);
@@ -306,9 +311,9 @@ impl HandIn {
         }
         let mut fingerprints = Vec::new();
         for work in &mut works {
-            let name = name_for_teacher(&work.of).to_owned();
-            fingerprints.extend(fingerprint_in(&work.of).map(|fingerprint| (name.clone(), fingerprint)));
-            work.of = name;
+            let OwnName { title, questions, .. } = OwnName::read(&work.of);
+            fingerprints.extend(questions.map(|fingerprint| (title.to_owned(), fingerprint)));
+            work.of = title.to_owned();
         }
         let extra = works.len() - self.own.len();
         match (Code { name: name.into(), id: id.into(), works, extra, fingerprints }).write() {

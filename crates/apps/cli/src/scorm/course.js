@@ -206,8 +206,9 @@ if (api) {
   // The lab asks nobody for a name that the platform knows.
   store("sessionStorage", "recraft-student", student && `${student}\n${get("cmi.core.student_name")}`);
   // The places of this student count, because several can use one browser.
-  const places = links.map((link, place) => [link.dataset.name, reached[place].done ? "end" : reached[place].place]);
-  const known = places.filter(([name, place]) => name && place);
+  const places = placesOfLab();
+  links.forEach((link, place) => places.set(link.dataset.name, reached[place].done ? "end" : reached[place].place));
+  const known = [...places].filter(([name, place]) => name && place);
   store("localStorage", PLACES, known.map((pair) => pair.join("=")).join(";"));
   let open = true;
   addEventListener("pagehide", () => {
@@ -215,6 +216,8 @@ if (api) {
     open = false;
     report();
     api.LMSFinish("");
+    // The next lab in this tab may not be a module.
+    store("sessionStorage", "recraft-student", "");
   });
 } else {
   tell("No learning platform was found, so your results are not reported. Open this module on the platform.");

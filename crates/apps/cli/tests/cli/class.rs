@@ -379,7 +379,7 @@ fn with_answers(choices: &[Option<u32>]) -> String {
 }
 
 /// What `recraft grade` writes for that lesson, with each option that chooses a format.
-fn in_each_format(test: &str, codes: &[&str], class: &str) -> [String; 6] {
+fn in_each_format(test: &str, codes: &[&str], class: &str) -> [String; 7] {
     let folder = folder(test);
     let list = folder.join("class.csv");
     let work = folder.join("work");
@@ -388,10 +388,12 @@ fn in_each_format(test: &str, codes: &[&str], class: &str) -> [String; 6] {
         fs::write(work.join(format!("{number}.txt")), code).expect("it can be written");
     }
     let [list, work] = [&list, &work].map(|path| path.to_str().expect("a path"));
-    [&[][..], &["--csv"], &["--excel"], &["--json"], &["--gradescope"], &["--gradebook"]].map(|format| {
-        let options = ["grade", "leader-election", work, "--class", list, "--answer-points", "0.5"];
-        out(&recraft(&[&options, format].concat()))
-    })
+    [&[][..], &["--csv"], &["--excel"], &["--json"], &["--gradescope"], &["--gradebook"], &["--answers"]].map(
+        |format| {
+            let options = ["grade", "leader-election", work, "--class", list, "--answer-points", "0.5"];
+            out(&recraft(&[&options, format].concat()))
+        },
+    )
 }
 
 /// The right choice in the first two questions of that lesson.
@@ -412,7 +414,7 @@ fn two_answers_to_one_question_are_unclear_in_every_format() {
     for output in &outputs {
         assert!(output.contains("0.txt (0 right answers), 1.txt (1 right answer)."), "{output}");
     }
-    let [table, csv, _, json, gradescope, gradebook] = outputs;
+    let [table, csv, _, json, gradescope, gradebook, _] = outputs;
     assert!(table.contains("? Ada Quill  ? / 2") && csv.contains(r#""? Ada Quill","","2","#), "{table}{csv}");
     assert!(json.contains(r#""score": 0,"#) && gradescope.contains(r#""score": 0,"#), "{json}");
     assert!(gradebook.contains("Ada Quill,48001,,\"Unclear: "), "{gradebook}");
@@ -429,7 +431,7 @@ fn a_later_hand_in_can_add_answers_and_each_can_be_worth_half_a_point() {
         (vec![both, only_first], "1", "1"),
         (vec![only_first, only_second], "1", "1"),
     ] {
-        let [table, csv, excel, json, _, gradebook] =
+        let [table, csv, excel, json, _, gradebook, _] =
             in_each_format("class-added", &codes, "Name,Number\nAda Quill,48001\n");
         assert!(table.contains(&format!("Ada Quill  {points} / 2")), "{table}");
         assert!(csv.contains(&format!(r#""{points}","2","#)), "{csv}");
@@ -508,6 +510,9 @@ fn a_maximum_in_a_heading_scales_the_points() {
     assert!(!err(&output).contains("not scaled"), "{}", err(&output));
     let canvas = "Student,ID,Section,Stop a cluster (8)\r\nMögliche Punkte,,,20\r\n\"Quill, Ada\",48001,A,";
     assert_eq!(out(&filled(canvas, &[])), format!("{canvas}20\r\n"));
+    let twice = "Student,ID,Section,Stop a cluster (8),Stop a cluster (9)\n\"Quill, Ada\",48001,A,,\n";
+    assert!(err(&filled(twice, &[])).contains("Several columns have the title"));
+    assert!(out(&filled(twice, &["--column", "Stop a cluster (9)"])).ends_with("48001,A,1\r\n"));
     let unknown = filled("Name,Grade,Year\nAda Quill,,2026\n", &["--column", "Grade"]);
     assert!(out(&unknown).ends_with("Ada Quill,1,2026\r\n") && err(&unknown).contains("They are not scaled"));
 }
