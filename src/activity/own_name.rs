@@ -17,7 +17,7 @@ const SEPARATOR: char = '\u{1f}';
 pub struct OwnName<'a> {
     /// What the teacher finds in a hand-in.
     pub title: &'a str,
-    /// A hash of the start and the goals of its task, or of its level.
+    /// A hash of the start and the goals of its task.
     pub task: Option<u32>,
     /// The [fingerprint](recraft_lesson::Script::fingerprint) of its questions.
     pub questions: Option<u32>,
@@ -25,9 +25,9 @@ pub struct OwnName<'a> {
 
 impl<'a> OwnName<'a> {
     pub fn of(title: &'a str, PlayedScenario { text, script, .. }: &PlayedScenario) -> Self {
-        let goals = text.lines().filter(|line| line.starts_with("goal"));
+        let goals = text.lines().filter(|line| line.trim_start().to_lowercase().starts_with("goal"));
         let conditions: Vec<&str> = goals.filter_map(|goal| goal.rsplit('"').next()).collect();
-        let task = (!conditions.is_empty() || script.is_level()).then(|| {
+        let task = (!conditions.is_empty()).then(|| {
             let mut hasher = StableHasher::default();
             hasher.write(&write_run(&script.run));
             hasher.write(conditions.concat().as_bytes());

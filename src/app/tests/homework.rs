@@ -319,6 +319,34 @@ fn the_same_task_in_another_cluster_is_other_work() {
     assert!(name(5) == name(5) && name(5) != name(7));
 }
 
+/// The table of marks for a student who has answered the first question of `had`, if the teacher marks with `file`.
+fn marked_with(had: &str, file: &str) -> String {
+    let mut student = Lab::with_scenario(had);
+    follow(&mut student, true, |lab| !lab.app.hand_in.works().is_empty());
+    student.open_dialog(Dialog::HandIn);
+    let mut teacher = marks(&[&code(&mut student, "Ada")]);
+    let file = Piece::Text { place: "mine.scenario".into(), sender: String::new(), text: file.into() };
+    teacher.send(Msg::Marks(MarksMsg::Own(Ok(vec![file]))));
+    teacher.wait();
+    teacher.text("marks-table")
+}
+
+#[test]
+fn a_lesson_without_a_title_is_known_by_its_questions() {
+    let text = "recraft scenario 1\nnodes 3\nask \"How many?\" choices \"one\" | \"two\" answer \"two\"\n";
+    let table = marked_with(text, text);
+    assert!(table.contains("1 / 1") && table.contains("counts as “mine”"), "{table}");
+    assert!(marked_with(text, &text.replace("many", "few")).contains("Not counted"));
+}
+
+#[test]
+fn a_changed_level_gets_a_remark() {
+    let level = include_str!("../../../crates/apps/cli/tests/saved/own-level.scenario");
+    let same = marked_with(level, level);
+    assert!(same.contains("1 / 6") && !same.contains("other questions"), "{same}");
+    assert!(marked_with(level, &level.replace("seed 5", "seed 1")).contains("other questions"));
+}
+
 #[test]
 fn two_texts_with_one_title_have_their_own_first_answers() {
     let text = |caption: &str, right: &str| {

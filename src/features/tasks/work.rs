@@ -136,7 +136,10 @@ impl Works {
                 fill_gaps(&mut adopted, Work { answers: work.answers.clone(), ..Work::default() });
             }
         }
-        self.of(name).is_none() && self.note(adopted)
+        if self.of(name).is_some_and(|own| own.played.is_some()) {
+            adopted.played = None;
+        }
+        self.note(adopted)
     }
 
     /// The work together with what was stored of the same lesson. The first answer to a question counts.

@@ -273,7 +273,7 @@ pub(crate) fn assignment_named(course: &Course, of: &str) -> Option<usize> {
     by_name.or_else(|| course.iter().position(|one| one.name == present))
 }
 
-/// The task that begins like this run. A saved run can lack a title, and a teacher can have changed one.
+/// The task that begins like this run.
 pub(crate) fn assignment_beginning_like(course: &Course, played: &SubmittedRun) -> Option<usize> {
     course.iter().position(|one| one.judge.as_ref().is_some_and(|judge| judge.is_attempt(&played.run)))
 }

@@ -319,10 +319,11 @@ impl Register<'_> {
                 fingerprint.is_some_and(|own| !course[assignment].has_questions(own, edition))
             };
             let named = assignment_named(course, &work.of);
-            // Many tasks begin alike. Extra work, and a text with other questions, are certainly not this one.
-            let alike = || {
-                let played = work.played.as_ref().filter(|_| index < assigned)?;
-                assignment_beginning_like(course, played).filter(|&alike| !has_other_questions(alike))
+            // A text can lack a title, and a teacher can have changed one. Many tasks begin alike, so the questions decide first.
+            let alike = || match fingerprint {
+                _ if index >= assigned => None,
+                Some(_) => (0..course.len()).find(|&alike| !has_other_questions(alike)),
+                None => assignment_beginning_like(course, work.played.as_ref()?),
             };
             let Some(assignment) = named.or_else(alike) else {
                 let name = present_name(&work.of);
@@ -335,7 +336,7 @@ impl Register<'_> {
             let counted = &course[assignment];
             if named.is_none() && !work.of.is_empty() {
                 own.doubts.push(t!(
-                    "“{name}” counts as “{title}”, because its run begins in the same way.",
+                    "“{name}” counts as “{title}”, because it has the same questions or the same start.",
                     name = one_line(&work.of, 80),
                     title = counted.title
                 ));

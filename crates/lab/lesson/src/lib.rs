@@ -44,6 +44,7 @@ use std::fmt;
 use std::hash::Hasher;
 
 use recraft_protocol::types::{ClientId, ClusterId, Index, NodeId};
+use recraft_sim::codec::write_run;
 use recraft_sim::command::Command;
 use recraft_sim::hash::StableHasher;
 use recraft_sim::run::{Moment, Run};
@@ -176,13 +177,13 @@ impl Lesson {
 
 impl Script {
     /// A hash of the questions in the `source` of this script, and of which choices are right. It is the same in each language,
-    /// although the beats list nodes in the reader's. `None` without questions, and for a level, whose games differ.
+    /// although the beats list nodes in the reader's. The questions of a level are in its run. `None` without questions.
     #[must_use]
     pub fn fingerprint(&self, source: &str) -> Option<u32> {
-        let questions = source.lines().filter(|line| line.trim_start().starts_with("ask"));
+        let questions = source.lines().filter(|line| line.trim_start().to_lowercase().starts_with("ask"));
         let quoted = questions.flat_map(|line| line.split(['"', '“', '”']).skip(1).step_by(2));
         let mut words: Vec<String> = quoted.map(str::to_owned).collect();
-        if words.is_empty() || self.is_level() {
+        if words.is_empty() && !self.is_level() {
             return None;
         }
         for (index, beat) in self.beats.iter().enumerate() {
@@ -194,6 +195,9 @@ impl Script {
         // The trait `Hash` can give other bytes with another compiler.
         let mut hasher = StableHasher::default();
         hasher.write(words.join("\n").as_bytes());
+        if self.is_level() {
+            hasher.write(&write_run(&self.run));
+        }
         Some(hasher.finish() as u32)
     }
 
