@@ -10,7 +10,7 @@ use recraft_scenario::lesson::script;
 use recraft_scenario::model::{EditionSource, Instruction, Scenario};
 use recraft_scenario::task::Judge;
 use recraft_scenario::{parse, play_in_its_edition};
-use recraft_share::hand_in::{Answer, SubmittedRun};
+use recraft_share::hand_in::{Answer, Work};
 
 use crate::tally::{right_answer, wrong_answer};
 
@@ -273,7 +273,12 @@ pub(crate) fn assignment_named(course: &Course, of: &str) -> Option<usize> {
     by_name.or_else(|| course.iter().position(|one| one.name == present))
 }
 
-/// The task that begins like this run.
-pub(crate) fn assignment_beginning_like(course: &Course, played: &SubmittedRun) -> Option<usize> {
-    course.iter().position(|one| one.judge.as_ref().is_some_and(|judge| judge.is_attempt(&played.run)))
+/// The assignments that a work without their name can belong to. Many tasks begin alike, so the questions decide first.
+pub(crate) fn assignments_like(course: &Course, work: &Work, fingerprint: Option<u32>) -> Vec<usize> {
+    let is_alike = |one: &Assignment| match (fingerprint, &one.judge, &work.played) {
+        (Some(fingerprint), ..) => one.has_questions(fingerprint, one.edition_of(&work.answers)),
+        (None, Some(judge), Some(played)) => judge.is_attempt(&played.run),
+        _ => false,
+    };
+    (0..course.len()).filter(|&index| is_alike(&course[index])).collect()
 }

@@ -9,13 +9,13 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::table::{SmallSet, Table};
 use recraft_scenario::chapters::present_name;
 use recraft_scenario::task::Verdict;
-use recraft_share::hand_in::Answer;
+use recraft_share::hand_in::{Answer, Work};
 use recraft_sim::order::Order;
 use recraft_sim::{codec, codec_of_record};
 
 use crate::answers::AnswerSheet;
 use crate::counting::assigned_works;
-use crate::course::{Assignment, Chosen, Course, assignment_beginning_like, assignment_named};
+use crate::course::{Assignment, Chosen, Course, assignment_named, assignments_like};
 use crate::judged::{Done, Job, Judged};
 use crate::lookup::Lookup;
 use crate::owner::{Owner, Owners, typed};
@@ -290,7 +290,6 @@ impl Register<'_> {
 
     fn add(&mut self, student: usize, Found { place, what, .. }: Found) {
         let own = &mut self.marks.students[student];
-        let course = self.course;
         if !own.files.contains(&place) {
             own.files.push(place.clone());
         }
@@ -298,7 +297,6 @@ impl Register<'_> {
             Ok(hand_in) => hand_in,
             Err(why) => return own.doubts.push(why.to_string()),
         };
-        let number = own.hand_ins.len();
         own.hand_ins.push(place);
         let id = hand_in.id.trim();
         if own.id.is_empty() {
@@ -310,54 +308,69 @@ impl Register<'_> {
                 id
             ));
         }
-        let assigned = hand_in.assigned().len();
-        for (index, work) in hand_in.works.into_iter().enumerate() {
+        for (index, work) in hand_in.works.iter().enumerate() {
             let fingerprint =
                 hand_in.fingerprints.iter().find(|(name, _)| *name == work.of).map(|&(_, own)| own);
-            let has_other_questions = |assignment: usize| {
-                let edition = course[assignment].edition_of(&work.answers);
-                fingerprint.is_some_and(|own| !course[assignment].has_questions(own, edition))
-            };
-            let named = assignment_named(course, &work.of);
-            // A text can lack a title, and a teacher can have changed one. Many tasks begin alike, so the questions decide first.
-            let alike = || match fingerprint {
-                _ if index >= assigned => None,
-                Some(_) => (0..course.len()).find(|&alike| !has_other_questions(alike)),
-                None => assignment_beginning_like(course, work.played.as_ref()?),
-            };
-            let Some(assignment) = named.or_else(alike) else {
-                let name = present_name(&work.of);
-                let title =
-                    self.class.titles.iter().find(|(known, _)| *known == name).map(|(_, title)| title);
-                self.marks.titles.insert(name.clone(), title.unwrap_or(&name).clone());
-                own.other_works.insert(name);
-                continue;
-            };
-            let counted = &course[assignment];
-            if named.is_none() && !work.of.is_empty() {
-                own.doubts.push(t!(
-                    "“{name}” counts as “{title}”, because it has the same questions or the same start.",
-                    name = one_line(&work.of, 80),
-                    title = counted.title
-                ));
+            let is_extra = index >= hand_in.assigned().len();
+            for assignment in self.assignments_of(student, work, fingerprint, is_extra) {
+                self.add_work(student, assignment, work, fingerprint);
             }
-            own.marks[assignment].is_handed_in = true;
-            if work.answers.iter().any(|answer| *answer != Answer::Nothing) {
-                own.marks[assignment].note_seed_and_words(counted, &work.answers);
-                own.marks[assignment].had_other_questions |= has_other_questions(assignment);
-                own.sheets.push(AnswerSheet {
-                    hand_in: number,
-                    assignment,
-                    edition: counted.edition_of(&work.answers),
-                    chosen: counted.choices(&work.answers),
-                });
-            }
-            let job = |done| Job { student, hand_in: number, assignment, done };
-            if let Some(played) = work.played {
-                self.jobs.push(job(Done::Run(Box::new(played))));
-            } else if !work.practised.is_empty() {
-                self.jobs.push(job(Done::Quiz(work.practised)));
-            }
+        }
+    }
+
+    /// The assignments for which a work counts. A text can lack a title, and a teacher can have changed one. If several fit then,
+    /// each one judges the work, so that their order does not matter.
+    fn assignments_of(
+        &mut self,
+        student: usize,
+        work: &Work,
+        fingerprint: Option<u32>,
+        is_extra: bool,
+    ) -> Vec<usize> {
+        if let Some(named) = assignment_named(self.course, &work.of) {
+            return vec![named];
+        }
+        let own = &mut self.marks.students[student];
+        let alike = if is_extra { Vec::new() } else { assignments_like(self.course, work, fingerprint) };
+        if alike.is_empty() {
+            let name = present_name(&work.of);
+            let title = self.class.titles.iter().find(|(known, _)| *known == name).map(|(_, title)| title);
+            self.marks.titles.insert(name.clone(), title.unwrap_or(&name).clone());
+            own.other_works.insert(name);
+        }
+        for &assignment in alike.iter().filter(|_| !work.of.is_empty()) {
+            own.doubts.push(t!(
+                "“{name}” counts as “{title}”, because it has the same questions or the same start.",
+                name = one_line(&work.of, 80),
+                title = self.course[assignment].title
+            ));
+        }
+        alike
+    }
+
+    /// Adds a work of the student's latest hand-in.
+    fn add_work(&mut self, student: usize, assignment: usize, work: &Work, fingerprint: Option<u32>) {
+        let own = &mut self.marks.students[student];
+        let hand_in = own.hand_ins.len() - 1;
+        let counted = &self.course[assignment];
+        let mark = &mut own.marks[assignment];
+        mark.is_handed_in = true;
+        if work.answers.iter().any(|answer| *answer != Answer::Nothing) {
+            let edition = counted.edition_of(&work.answers);
+            mark.note_seed_and_words(counted, &work.answers);
+            mark.had_other_questions |= fingerprint.is_some_and(|own| !counted.has_questions(own, edition));
+            own.sheets.push(AnswerSheet {
+                hand_in,
+                assignment,
+                edition,
+                chosen: counted.choices(&work.answers),
+            });
+        }
+        let job = |done| Job { student, hand_in, assignment, done };
+        if let Some(played) = &work.played {
+            self.jobs.push(job(Done::Run(Box::new(played.clone()))));
+        } else if !work.practised.is_empty() {
+            self.jobs.push(job(Done::Quiz(work.practised.clone())));
         }
     }
 }

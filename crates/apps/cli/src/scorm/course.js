@@ -98,23 +98,41 @@ const began = Date.now();
 let best = 0;
 // The key of the browser's copy, for platforms that give nothing back. Each module and each student has one.
 let copy = "";
+// What the platform has taken last from this tab.
+let reported = "";
+
+/** Adds what the student has reached in another tab. @param {Reached} own @param {Reached | undefined} other @returns {Reached} */
+const withOtherTab = (own, other) => {
+  if (!other) return own;
+  const marks = [...(own.marks || other.marks)].map((mark, question) => (mark === "o" ? (other.marks[question] ?? mark) : mark)).join("");
+  return { ...own, done: own.done || other.done, score: Math.max(own.score, other.score, scoreOf(marks)), marks };
+};
+
 const report = () => {
+  const others = api ? read(stored(copy)) : [];
+  reached = reached.map((own, place) => withOtherTab(own, others[place]));
   const done = show();
   if (!api) return;
-  best = Math.max(best, percent());
   const two = (number) => String(Math.floor(number)).padStart(2, "0");
   const seconds = (Date.now() - began) / 1000;
-  set("cmi.core.score.min", 0);
-  set("cmi.core.score.max", 100);
-  set("cmi.core.score.raw", best);
-  set("cmi.core.lesson_status", done ? "completed" : "incomplete");
-  // With `suspend`, the platform keeps the data for the next visit.
-  set("cmi.core.exit", done ? "" : "suspend");
   set("cmi.core.session_time", `${two(seconds / 3600).padStart(4, "0")}:${two((seconds / 60) % 60)}:${two(seconds % 60)}`);
-  store("localStorage", copy, write(reached));
-  const kept = set("cmi.suspend_data", write(reached));
-  const saved = String(api.LMSCommit("")) !== "false";
-  tell(kept && saved ? "" : "The learning platform did not save your progress. Keep this page open, and tell your teacher.");
+  const data = write(reached);
+  let isKept = true;
+  // A forgotten tab on another computer must not overwrite later results when it closes.
+  if (data !== reported) {
+    best = Math.max(best, percent());
+    set("cmi.core.score.min", 0);
+    set("cmi.core.score.max", 100);
+    set("cmi.core.score.raw", best);
+    set("cmi.core.lesson_status", done ? "completed" : "incomplete");
+    // With `suspend`, the platform keeps the data for the next visit.
+    set("cmi.core.exit", done ? "" : "suspend");
+    store("localStorage", copy, data);
+    isKept = set("cmi.suspend_data", data);
+  }
+  const isSaved = String(api.LMSCommit("")) !== "false" && isKept;
+  if (isSaved) reported = data;
+  tell(isSaved ? "" : "The learning platform did not save your progress. Keep this page open, and tell your teacher.");
 };
 
 const alert = /** @type {HTMLElement} */ (document.querySelector("[role=alert]"));
@@ -168,7 +186,7 @@ const add = (place, { kind, completed, score, answers }) => {
   note(place, { done: completed, score: scoreOf(marks.join("")), marks: marks.join("") });
 };
 
-const frame = document.querySelector("iframe");
+let frame = document.querySelector("iframe");
 let chosen = 0;
 /** @type {string | undefined} The title of the scenario in the frame. The student can open another one there. */
 let title;
@@ -230,9 +248,11 @@ const choose = (place) => {
   chosen = place;
   title = undefined;
   status.textContent = "";
-  // A new part after `#` alone would not load the lab again.
-  frame.src = "about:blank";
-  setTimeout(() => (frame.src = links[place].href));
+  // In the same frame, a new part after `#` alone would not load the lab again.
+  const next = /** @type {HTMLIFrameElement} */ (frame.cloneNode());
+  next.src = links[place].href;
+  frame.replaceWith(next);
+  frame = next;
 };
 links.forEach((link, place) => {
   link.addEventListener("click", (event) => {

@@ -3,8 +3,10 @@
 use std::fs;
 use std::process::Output;
 
+use recraft_history::Moment;
 use recraft_scenario::library::Entry;
-use recraft_share::hand_in::{Answer, HandIn, Work};
+use recraft_scenario::{parse, play};
+use recraft_share::hand_in::{Answer, HandIn, SubmittedRun, Work};
 use serde_json::Value;
 
 use super::grade::{SOLVED, code, folder, work, zip};
@@ -467,6 +469,25 @@ fn another_task_with_the_same_start_counts_only_with_a_remark() {
     let fingerprints = vec![("Week 1".into(), 7)];
     let with_questions = table(HandIn { works: vec![last_week], fingerprints, ..HandIn::default() });
     assert!(!with_questions.contains("1 / 1") && with_questions.contains("Not counted"), "{with_questions}");
+}
+
+#[test]
+fn tasks_without_titles_that_begin_alike_each_find_their_solution() {
+    let start = "recraft scenario 1\nnodes 5\nuntil everything is settled\n";
+    let mut tasks = Vec::new();
+    let mut codes = String::new();
+    for node in ["n1", "n2"] {
+        let task = format!("{start}task \"Crash {node}.\"\nallow crash\ngoal \"Down\" when {node} is down\n");
+        tasks.push(super::file(&format!("alike-{node}"), &task));
+        let report = play(&parse(&format!("{start}crash {node}\nafter 1s\n")).expect("a scenario"));
+        let at = Moment { at_us: report.world.now_us(), given: report.run.commands.len() };
+        let played = Some(SubmittedRun { run: report.run, at });
+        codes += &code("Ada", vec![Work { of: "A scenario".into(), played, ..Work::default() }]);
+    }
+    let file = folder("class-alike").join("codes.txt");
+    fs::write(&file, codes).expect("it can be written");
+    let table = out(&recraft(&["grade", &tasks[0], &tasks[1], file.to_str().expect("a path")]));
+    assert!(table.contains("2 / 2"), "{table}");
 }
 
 #[test]

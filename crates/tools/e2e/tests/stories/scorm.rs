@@ -203,3 +203,29 @@ fn the_first_answer_counts_in_another_browser_whose_storage_is_full() {
         Ok(())
     });
 }
+
+#[test]
+fn a_module_opens_each_own_text_and_keeps_the_answers_of_another_tab() {
+    in_each_browser(|page| {
+        let folder = project::root().join(format!("target/e2e/scorm-own-{}", page.browser()));
+        let mut texts = Vec::new();
+        for title in ["First", "Second"] {
+            let file = folder.with_extension(format!("{title}.scenario"));
+            let question = format!("ask \"{title}?\" choices \"a\" | \"b\" answer \"a\"");
+            fs::write(&file, format!("recraft scenario 1\ntitle \"{title}\"\nnodes 3\n{question}\n"))
+                .or_fail("a text cannot be written")?;
+            texts.push(file.display().to_string());
+        }
+        platform(&folder, &[&texts[0], &texts[1]])?;
+        let site = Site::new(&folder).start(0)?;
+        page.go_to(&format!("{}?ada", site.url()))?;
+        in_lab(page, |page| page.wait_for_text("First?"))?;
+        // The other tab has got the first answer right.
+        page.script::<()>("localStorage.setItem('recraft-module /module/index.html ada', 'er,0');")?;
+        page.within(&page.find("iframe")?, |page| page.find("nav li:last-child a")?.click())?;
+        in_lab(page, |page| page.wait_for_text("Second?"))?;
+        page.wait_until("the answer of the other tab", || Ok(value(page, "cmi.suspend_data")? == "er,o"))?;
+        assert_eq!(value(page, "cmi.core.score.raw")?, "50");
+        Ok(())
+    });
+}
