@@ -336,7 +336,14 @@ fn a_lesson_without_a_title_is_known_by_its_questions() {
     let text = "recraft scenario 1\nnodes 3\nask \"How many?\" choices \"one\" | \"two\" answer \"two\"\n";
     let table = marked_with(text, text);
     assert!(table.contains("1 / 1") && table.contains("counts as “mine”"), "{table}");
-    assert!(marked_with(text, &text.replace("many", "few")).contains("Not counted"));
+    for other in [text.replace("many", "few"), text.replace("ask", "crash n1\nask")] {
+        assert!(marked_with(text, &other).contains("Not counted"), "{other}");
+    }
+    // The link has no solution, and the file can have other captions.
+    let task = format!("{text}task \"Crash n1.\"\nallow crash\ngoal \"Down\" when n1 is down\n");
+    let file = format!("{task}solution\ncrash n1\nafter 1s\n").replace("\nask", "\nsay \"Look.\"\nask");
+    let table = marked_with(&task, &file);
+    assert!(table.contains("1 / 2") && !table.contains("other questions"), "{table}");
 }
 
 #[test]

@@ -242,10 +242,12 @@ impl Column<'_> {
             && cells().all(|cell| read_points(cell).is_none())
     }
 
-    /// The points in this row that a different grade overwrites. They can be from another assignment, or entered by hand.
+    /// What a different grade overwrites in this row. It can be from another assignment, or say that the student is excused.
     fn replaced(&self, row: usize, grade: &str) -> Option<&String> {
         let old = self.class.rows[row].get(self.place?)?;
-        read_points(old).is_some_and(|old| Some(old) != read_points(grade)).then_some(old)
+        let is_same = old == grade || read_points(old).is_some_and(|old| Some(old) == read_points(grade));
+        // Moodle writes a dash into an empty cell.
+        (!is_same && !old.is_empty() && old != "-").then_some(old)
     }
 
     /// The full marks of the column, if the list states them.

@@ -176,8 +176,8 @@ impl Lesson {
 }
 
 impl Script {
-    /// A hash of the questions in the `source` of this script, and of which choices are right. It is the same in each language,
-    /// although the beats list nodes in the reader's. The questions of a level are in its run. `None` without questions.
+    /// A hash of the questions in the `source` of this script, of their run, and of which choices are right. It is the same in each language,
+    /// although the beats list nodes in the reader's. `None` without questions.
     #[must_use]
     pub fn fingerprint(&self, source: &str) -> Option<u32> {
         let questions = source.lines().filter(|line| line.trim_start().to_lowercase().starts_with("ask"));
@@ -195,9 +195,7 @@ impl Script {
         // The trait `Hash` can give other bytes with another compiler.
         let mut hasher = StableHasher::default();
         hasher.write(words.join("\n").as_bytes());
-        if self.is_level() {
-            hasher.write(&write_run(&self.run));
-        }
+        hasher.write(&write_run(&self.run));
         Some(hasher.finish() as u32)
     }
 

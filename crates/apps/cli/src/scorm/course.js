@@ -105,7 +105,7 @@ let reported = "";
 const withOtherTab = (own, other) => {
   if (!other) return own;
   const marks = [...(own.marks || other.marks)].map((mark, question) => (mark === "o" ? (other.marks[question] ?? mark) : mark)).join("");
-  return { ...own, done: own.done || other.done, score: Math.max(own.score, other.score, scoreOf(marks)), marks };
+  return { ...own, done: own.done || other.done, score: Math.max(own.score, marks ? scoreOf(marks) : other.score), marks };
 };
 
 const report = () => {
@@ -217,10 +217,16 @@ if (api) {
   best = Math.min(100, Number.parseInt(get("cmi.core.score.raw"), 10) || 0);
   const student = get("cmi.core.student_id");
   copy = `recraft-module ${location.pathname} ${student}`;
+  // A teacher can put other lessons at the same URL.
+  const titles = links.map((link) => link.dataset.title).join("\n");
+  if (![titles, ""].includes(stored(`${copy} titles`))) store("localStorage", copy, "");
+  store("localStorage", `${copy} titles`, titles);
   const kept = read(get("cmi.suspend_data") || stored(copy));
   reached = reached.map((none, place) => kept[place] ?? none);
   // An earlier module has not stored which answers were right, and a new browser does not know them. So these questions come again.
   if (!stored(copy)) reached = reached.map((one) => (one.marks === "" && one.score > 0 ? { ...one, place: "" } : one));
+  // The platform's data count. The copy can be older, such as that of an attempt which the teacher has deleted.
+  store("localStorage", copy, write(reached));
   // The lab asks nobody for a name that the platform knows.
   store("sessionStorage", "recraft-student", student && `${student}\n${get("cmi.core.student_name")}`);
   // The places of this student count, because several can use one browser.

@@ -526,7 +526,7 @@ fn a_maximum_in_a_heading_scales_the_points() {
     assert!(err(&new).contains("They are not scaled"), "{}", err(&new));
     let blackboard =
         "Last Name,First Name,Student ID,Stop a cluster [Total Pts: 20 Score] |114592\r\nQuill,Ada,48001,";
-    let output = filled(&format!("{blackboard}Needs Grading"), &[]);
+    let output = filled(blackboard, &[]);
     assert_eq!(out(&output), format!("{blackboard}20\r\n"));
     assert!(!err(&output).contains("not scaled"), "{}", err(&output));
     let canvas = "Student,ID,Section,Stop a cluster (8)\r\nMögliche Punkte,,,20\r\n\"Quill, Ada\",48001,A,";
@@ -546,9 +546,11 @@ fn a_gradebook_has_the_doubts_until_they_are_gone() {
     let head = first.lines().next().expect("a head");
     assert!(head.contains("Final Grade") && head.contains("Kim Park: Not in the class list."), "{head}");
     assert!(first.ends_with(",A,1,1 other student has the same run.\r\n"), "{first}");
-    let by_hand =
-        out(&grade("class-doubts", &files[..1], format!("{canvas}0.5").as_bytes(), &["--gradebook"]));
-    assert!(by_hand.contains(",A,1,This replaces 0.5 in the column"), "{by_hand}");
+    for old in ["0.5", "EX"] {
+        let class = format!("{canvas}{old}");
+        let filled = out(&grade("class-doubts", &files[..1], class.as_bytes(), &["--gradebook"]));
+        assert!(filled.contains(&format!(",A,1,This replaces {old} in the column")), "{filled}");
+    }
     let again = grade("class-doubts", &files[..1], first.as_bytes(), &["--gradebook"]);
     assert_eq!(out(&again), format!("{canvas}1\r\n"));
 }

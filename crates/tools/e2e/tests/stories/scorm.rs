@@ -226,6 +226,11 @@ fn a_module_opens_each_own_text_and_keeps_the_answers_of_another_tab() {
         in_lab(page, |page| page.wait_for_text("Second?"))?;
         page.wait_until("the answer of the other tab", || Ok(value(page, "cmi.suspend_data")? == "er,o"))?;
         assert_eq!(value(page, "cmi.core.score.raw")?, "50");
+        // The teacher has deleted that attempt, and the student has answered again on another computer.
+        page.go_to(&format!("{}scorm.js", site.url()))?;
+        page.go_to(&format!("{}?ada#ew,0", site.url()))?;
+        in_lab(page, |page| page.wait_for_text("Second?"))?;
+        assert_eq!(value(page, "cmi.core.score.raw")?, "0");
         Ok(())
     });
 }
