@@ -1,6 +1,7 @@
 //! `recraft scorm`: packs the lab with lessons and tasks as a SCORM 1.2 module for learning platforms.
 
 use std::fs;
+use std::hash::Hasher;
 use std::io::{Cursor, Write as _};
 use std::path::{Path, PathBuf};
 
@@ -11,6 +12,7 @@ use recraft_i18n::xml::escape;
 use recraft_scenario::chapters::{ChapterWork, Chapters};
 use recraft_scenario::player::Telling;
 use recraft_scenario::{Report, play_in_its_edition};
+use recraft_sim::hash::StableHasher;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
@@ -40,9 +42,9 @@ pub(crate) struct Options {
     title: String,
 }
 
-/// SCORM 1.2 lets a module store 4,096 characters. A lesson needs up to 5 of them, or 8 if it is one of the lab, and each point one more.
 const ITEMS_MAX: usize = 500;
-const POINTS_MAX: usize = 1_200;
+/// SCORM 1.2 lets a module store so many characters.
+const STORED_MAX: usize = 4_096;
 
 /// A lesson or a task in the package.
 struct Item {
@@ -53,6 +55,25 @@ struct Item {
     address: String,
     /// What `recraft grade` gives for it.
     points: usize,
+    /// The lines of a teacher's own text that give points: its questions and its goals.
+    asks: String,
+}
+
+impl Item {
+    /// Three characters under which the platform stores the student's results. They stay the same in a new build.
+    fn id(&self) -> String {
+        let mut hasher = StableHasher::default();
+        hasher.write(if self.name.is_empty() { &self.title } else { &self.name }.as_bytes());
+        hasher.write(self.asks.as_bytes());
+        let digit = |place: u32| char::from_digit((hasher.finish() >> (5 * place)) as u32 % 32, 32);
+        (0..3).filter_map(digit).collect()
+    }
+
+    /// How many characters `course.js` can store for it: the id, a comma, its place or end, and its marks or its score.
+    fn stored_max(&self) -> usize {
+        let place = if self.name.is_empty() { 1 } else { 4 };
+        self.id().len() + 1 + place + self.points.max(3)
+    }
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
@@ -65,7 +86,13 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
     for path in &lessons {
         if let Some(quiz) = library::quiz(path)? {
             let address = format!("{LAB}/index.html?{}", library::query_of(&quiz));
-            items.push(Item { points: quiz.points(), name: quiz.name, title: quiz.title, address });
+            items.push(Item {
+                points: quiz.points(),
+                name: quiz.name,
+                title: quiz.title,
+                address,
+                asks: String::new(),
+            });
             continue;
         }
         let scenario = match load(path) {
@@ -78,10 +105,10 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         }
         items.push(item(path, &scenario, &report)?);
     }
-    if items.iter().map(|item| item.points).sum::<usize>() > POINTS_MAX {
-        return Err(format!(
-            "a module can have at most {POINTS_MAX} questions and tasks. Pack several modules"
-        ));
+    if items.iter().map(Item::stored_max).sum::<usize>() > STORED_MAX {
+        return Err(
+            "a learning platform cannot store the answers to so many questions. Pack several modules".into(),
+        );
     }
     stay_within_chapters(&mut items);
     files.insert(0, ("index.html".into(), course(&options.title, &items).into_bytes()));
@@ -107,6 +134,7 @@ fn item(path: &Path, scenario: &recraft_scenario::model::Scenario, report: &Repo
             name: name.into(),
             title,
             points,
+            asks: String::new(),
         });
     }
     let tells = report.told.iter().any(|told| matches!(told.what, Telling::Said { .. } | Telling::Asked(_)));
@@ -117,7 +145,9 @@ fn item(path: &Path, scenario: &recraft_scenario::model::Scenario, report: &Repo
         ));
     }
     let address = format!("{LAB}/index.html#{}", fragment(&scenario.text, report, moment_at(report, 0))?);
-    Ok(Item { name: String::new(), title, address, points })
+    let lines = scenario.text.lines().map(str::trim);
+    let asks = lines.filter(|line| line.starts_with("ask") || line.starts_with("goal")).collect();
+    Ok(Item { name: String::new(), title, address, points, asks })
 }
 
 /// Names the chapters of the module in their addresses, so that the lab does not lead on to others.
@@ -162,12 +192,14 @@ fn course(title: &str, items: &[Item]) -> String {
     // Chapters differ much in their points, so their score is that of `recraft grade`. In other modules, all items count the same.
     let has_chapters = items.iter().any(|item| ChapterWork::named(&item.name).is_some());
     let weighted = if has_chapters { " data-weighted" } else { "" };
-    let item = |Item { name, title, address, points }: &Item| {
+    let item = |item: &Item| {
+        let Item { name, title, address, points, .. } = item;
+        let id = item.id();
         let name = escape(name);
         let title = escape(title);
         let address = escape(address);
         format!(
-            "<li><a href=\"{address}\" data-name=\"{name}\" data-title=\"{title}\" data-points=\"{points}\">{title} <span></span></a></li>\n"
+            "<li><a href=\"{address}\" data-name=\"{name}\" data-title=\"{title}\" data-id=\"{id}\" data-points=\"{points}\">{title} <span></span></a></li>\n"
         )
     };
     let list: String = items.iter().map(item).collect();
@@ -247,6 +279,7 @@ mod tests {
             title: String::new(),
             address: format!("?{name}"),
             points: 0,
+            asks: String::new(),
         };
         let mut items = ["chapter-2", "stop-a-cluster", "chapter-5"].map(item);
         stay_within_chapters(&mut items);

@@ -246,8 +246,8 @@ impl Column<'_> {
     fn replaced(&self, row: usize, grade: &str) -> Option<&String> {
         let old = self.class.rows[row].get(self.place?)?;
         let is_same = old == grade || read_points(old).is_some_and(|old| Some(old) == read_points(grade));
-        // Moodle writes a dash into an empty cell.
-        (!is_same && !old.is_empty() && old != "-").then_some(old)
+        // Moodle and Blackboard write these into a cell without a grade.
+        (!is_same && !["", "-", "Needs Grading"].contains(&old.as_str())).then_some(old)
     }
 
     /// The full marks of the column, if the list states them.

@@ -33,17 +33,25 @@ const scoreOf = (marks) => (marks ? Math.round((100 * marks.replace(/[^r]/g, "")
 
 // SCORM 1.2 has 4,096 characters for this. So each lesson has a few: `100e` is finished with all points, and `p3rwo` is at its third
 // step, with one right and one wrong answer. The score is left out if the marks give it.
+/** @param {Reached} one */
+const writeOne = ({ done, score, place, marks }) => (marks && score === scoreOf(marks) ? "" : score) + (done ? "e" : place && `p${place}`) + marks;
+/** @param {string} text @returns {Reached} */
+const readOne = (text) => {
+  const [, score, end, place = "", marks = ""] = /^(\d{0,3})(e?)(?:p(\d+))?([rwo]*)$/.exec(text) ?? [];
+  return { done: end === "e", score: score ? Math.min(100, Number(score)) : scoreOf(marks), place, marks };
+};
+
+// Each part begins with its id, because a teacher can add, move or change lessons. Earlier modules wrote no `#` and no ids.
 /** @param {Reached[]} all */
-const write = (all) =>
-  all
-    .map(({ done, score, place, marks }) => (marks && score === scoreOf(marks) ? "" : score) + (done ? "e" : place && `p${place}`) + marks)
-    .join(",");
-/** @param {string} text @returns {Reached[]} */
+const write = (all) => `#${all.map((one, place) => links[place].dataset.id + writeOne(one)).join(",")}`;
+/** What is stored for each lesson, if anything. @param {string} text @returns {(Reached | undefined)[]} */
 const read = (text) => {
   if (text.includes("=")) return readNames(text);
-  return text.split(",").map((one) => {
-    const [, score, end, place = "", marks = ""] = /^(\d{0,3})(e?)(?:p(\d+))?([rwo]*)$/.exec(one) ?? [];
-    return { done: end === "e", score: score ? Math.min(100, Number(score)) : scoreOf(marks), place, marks };
+  if (!text.startsWith("#")) return text.split(",").map(readOne);
+  const parts = text.slice(1).split(",");
+  return links.map(({ dataset: { id } }) => {
+    const index = parts.findIndex((part) => part.startsWith(id));
+    return index < 0 ? undefined : readOne(parts.splice(index, 1)[0].slice(id.length));
   });
 };
 // The first version of this page wrote names: `NAME=end;NAME=3`.
@@ -132,6 +140,7 @@ const report = () => {
   }
   const isSaved = String(api.LMSCommit("")) !== "false" && isKept;
   if (isSaved) reported = data;
+  store("localStorage", `${copy} unsaved`, isSaved ? "" : "yes");
   tell(isSaved ? "" : "The learning platform did not save your progress. Keep this page open, and tell your teacher.");
 };
 
@@ -154,7 +163,7 @@ const placesOfLab = () =>
 const note = (place, change) => {
   const before = reached[place];
   const next = { ...before, ...change, done: before.done || change.done === true, score: Math.max(before.score, change.score ?? 0) };
-  if (write([next]) === write([before])) return;
+  if (writeOne(next) === writeOne(before)) return;
   reached[place] = next;
   report();
 };
@@ -217,16 +226,15 @@ if (api) {
   best = Math.min(100, Number.parseInt(get("cmi.core.score.raw"), 10) || 0);
   const student = get("cmi.core.student_id");
   copy = `recraft-module ${location.pathname} ${student}`;
-  // A teacher can put other lessons at the same URL.
-  const titles = links.map((link) => link.dataset.title).join("\n");
-  if (![titles, ""].includes(stored(`${copy} titles`))) store("localStorage", copy, "");
-  store("localStorage", `${copy} titles`, titles);
-  const kept = read(get("cmi.suspend_data") || stored(copy));
+  const data = get("cmi.suspend_data") || stored(copy);
+  const kept = read(data);
+  // The platform's score is that of other lessons.
+  if (data.startsWith("#") && (kept.includes(undefined) || data.split(",").length !== links.length)) best = 0;
   reached = reached.map((none, place) => kept[place] ?? none);
   // An earlier module has not stored which answers were right, and a new browser does not know them. So these questions come again.
   if (!stored(copy)) reached = reached.map((one) => (one.marks === "" && one.score > 0 ? { ...one, place: "" } : one));
-  // The platform's data count. The copy can be older, such as that of an attempt which the teacher has deleted.
-  store("localStorage", copy, write(reached));
+  // The platform's data count. The copy can be that of a deleted attempt, unless the platform has failed to save it.
+  if (!stored(`${copy} unsaved`)) store("localStorage", copy, write(reached));
   // The lab asks nobody for a name that the platform knows.
   store("sessionStorage", "recraft-student", student && `${student}\n${get("cmi.core.student_name")}`);
   // The places of this student count, because several can use one browser.

@@ -526,7 +526,7 @@ fn a_maximum_in_a_heading_scales_the_points() {
     assert!(err(&new).contains("They are not scaled"), "{}", err(&new));
     let blackboard =
         "Last Name,First Name,Student ID,Stop a cluster [Total Pts: 20 Score] |114592\r\nQuill,Ada,48001,";
-    let output = filled(blackboard, &[]);
+    let output = filled(&format!("{blackboard}Needs Grading"), &[]);
     assert_eq!(out(&output), format!("{blackboard}20\r\n"));
     assert!(!err(&output).contains("not scaled"), "{}", err(&output));
     let canvas = "Student,ID,Section,Stop a cluster (8)\r\nMögliche Punkte,,,20\r\n\"Quill, Ada\",48001,A,";

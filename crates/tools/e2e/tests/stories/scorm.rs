@@ -50,6 +50,13 @@ fn value(page: &Page, name: &str) -> Outcome<String> {
     page.script(&format!("return String(API.LMSGetValue('{name}'));"))
 }
 
+/// What the platform has stored for each lesson, without their ids.
+fn stored_marks(page: &Page) -> Outcome<String> {
+    let data = value(page, "cmi.suspend_data")?;
+    let parts = data.trim_start_matches('#').split(',').map(|part| part.get(3..).unwrap_or_default());
+    Ok(parts.collect::<Vec<_>>().join(","))
+}
+
 #[test]
 fn a_learning_platform_gets_the_score_and_the_completion() {
     in_each_browser(|page| {
@@ -83,7 +90,7 @@ fn a_learning_platform_gets_the_score_and_the_completion() {
             page.wait_until("the score", || Ok(value(page, "cmi.core.score.raw")? == score))?;
             assert_eq!(value(page, "cmi.core.lesson_status")?, status);
         }
-        assert_eq!(value(page, "cmi.suspend_data")?, "errr,erwro");
+        assert_eq!(stored_marks(page)?, "errr,erwro");
         Ok(())
     });
 }
@@ -120,13 +127,13 @@ fn a_quiz_counts_also_on_a_platform_that_gives_nothing_back() {
         }
         // The module goes on with the lesson, and tells the platform again what the browser has kept.
         in_lab(page, |page| page.find("#lesson").map(drop))?;
-        assert_eq!(value(page, "cmi.suspend_data")?.split(',').next(), Some(&*format!("e{marks}")));
+        assert_eq!(stored_marks(page)?.split(',').next(), Some(&*format!("e{marks}")));
         let right = marks.matches('r').count();
         assert_eq!(value(page, "cmi.core.score.raw")?, (right * 25).to_string());
         assert_eq!(page.script::<String>("return API.cmi.core.toJSON().exit;")?, "suspend");
         visit("ben")?;
         assert_eq!(says()?, "Question 1 of 2 in your quiz.");
-        assert!(!value(page, "cmi.suspend_data")?.contains(['e', 'r', 'w']));
+        assert!(!stored_marks(page)?.contains(['e', 'r', 'w']));
         Ok(())
     });
 }
@@ -184,7 +191,7 @@ fn the_first_answer_counts_in_another_browser_whose_storage_is_full() {
             )?;
             page.go_to(&format!("{}?{student}#{stored}", site.url()))
         };
-        let stored = || value(page, "cmi.suspend_data");
+        let stored = || stored_marks(page);
         in_new_browser("ada", "")?;
         let mut right = 0;
         while !answer_first_question(page, right)? {
@@ -224,11 +231,18 @@ fn a_module_opens_each_own_text_and_keeps_the_answers_of_another_tab() {
         page.script::<()>("localStorage.setItem('recraft-module /module/index.html ada', 'er,0');")?;
         page.within(&page.find("iframe")?, |page| page.find("nav li:last-child a")?.click())?;
         in_lab(page, |page| page.wait_for_text("Second?"))?;
-        page.wait_until("the answer of the other tab", || Ok(value(page, "cmi.suspend_data")? == "er,o"))?;
+        page.wait_until("the answer of the other tab", || Ok(stored_marks(page)? == "er,o"))?;
         assert_eq!(value(page, "cmi.core.score.raw")?, "50");
-        // The teacher has deleted that attempt, and the student has answered again on another computer.
+        // The teacher has swapped the lessons.
+        let data = value(page, "cmi.suspend_data")?;
         page.go_to(&format!("{}scorm.js", site.url()))?;
-        page.go_to(&format!("{}?ada#ew,0", site.url()))?;
+        platform(&folder, &[&texts[1], &texts[0]])?;
+        page.go_to(&format!("{}?ben#{data}", site.url()))?;
+        in_lab(page, |page| page.wait_for_text("Second?"))?;
+        assert_eq!(stored_marks(page)?, "o,er");
+        // The teacher has deleted the first attempt, and the student has answered again on another computer.
+        page.go_to(&format!("{}scorm.js", site.url()))?;
+        page.go_to(&format!("{}?ada#0,ew", site.url()))?;
         in_lab(page, |page| page.wait_for_text("Second?"))?;
         assert_eq!(value(page, "cmi.core.score.raw")?, "0");
         Ok(())
