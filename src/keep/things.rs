@@ -16,6 +16,8 @@ pub const CHARACTER_KEYS_OFF: LastWins = LastWins("recraft-keys-off");
 pub const BEGINS_IN_SANDBOX: LastWins = LastWins("recraft-sandbox");
 /// The stop of the course that the reader has read last.
 pub const LATEST_STOP: LastWins = LastWins("recraft-lessons-latest");
+/// Who has first taken a code for the work in this browser: the number, a new line, and the name.
+pub const FIRST_SENDER: LastWins = LastWins("recraft-first-sender");
 /// The page of a SCORM module writes it: the student's number, a new line, and the name.
 pub const STUDENT_OF_PLATFORM: OfTab = OfTab::named("recraft-student");
 /// It changes when the next student begins. The tab notes for whom it has its things.
@@ -94,6 +96,7 @@ pub const WHAT_IF_1: BesideVisits = BesideVisits("what-if-1");
 
 pub(super) fn is_of_student(key: &str) -> bool {
     key == LATEST_STOP.0
+        || key == FIRST_SENDER.0
         || MERGED_OF_STUDENT.iter().any(|merged| merged.0 == key)
         || key.starts_with(RULE_TEXTS)
         || key.starts_with(VISITS)

@@ -397,6 +397,24 @@ fn the_next_student_begins_at_the_first_step_of_the_homework() {
 }
 
 #[test]
+fn typing_over_the_name_of_another_student_warns_the_student_and_the_teacher() {
+    let mut lab = Lab::open("?chapters=4&ask=number");
+    follow(&mut lab, true, |lab| !lab.app.hand_in.works().is_empty());
+    lab.run("#header-hand-in");
+    code(&mut lab, "Ivy");
+    lab.run("#hand-in-save");
+    lab.send(Msg::HandIn(HandInMsg::Name("Ivy Box".into())));
+    assert!(!lab.has("hand-in-earlier"), "she has only completed her name");
+    let of_jon = code(&mut lab, "Jon");
+    assert!(lab.has("hand-in-earlier"));
+    assert_eq!(lab.text("hand-in-not-you"), "Not Ivy?");
+    lab.run("#hand-in-not-you #hand-in-afresh reload #header-hand-in");
+    code(&mut lab, "Jon");
+    assert!(!lab.has("hand-in-earlier"));
+    assert!(marks(&[&of_jon]).text("marks-table").contains("under another name"));
+}
+
+#[test]
 fn continue_leads_to_the_quiz_of_a_finished_story() {
     let mut lab = Lab::open("?scenario=chapter-4");
     follow(&mut lab, true, |lab| lab.has("ending"));

@@ -123,6 +123,7 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         table::text(&course, &marks, worth)
     });
     if options.answers {
+        remarks.extend(tally::doubts(&course, &marks));
         remarks.extend(tally::hardest(&tally::tallies(&course, &marks)).iter().map(|tally| tally.summary()));
     }
     remarks.push(counting::remark(&course, &marks, worth));

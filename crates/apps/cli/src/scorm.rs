@@ -10,6 +10,7 @@ use recraft_figure::{fragment, moment_at};
 use recraft_grading::Assignment;
 use recraft_i18n::xml::escape;
 use recraft_scenario::chapters::{ChapterWork, Chapters};
+use recraft_scenario::model::Instruction;
 use recraft_scenario::player::Telling;
 use recraft_scenario::{Report, play_in_its_edition};
 use recraft_sim::hash::StableHasher;
@@ -55,7 +56,7 @@ struct Item {
     address: String,
     /// What `recraft grade` gives for it.
     points: usize,
-    /// The lines of a teacher's own text that give points: its questions and its goals.
+    /// See [`choices_and_goals`].
     asks: String,
 }
 
@@ -145,9 +146,21 @@ fn item(path: &Path, scenario: &recraft_scenario::model::Scenario, report: &Repo
         ));
     }
     let address = format!("{LAB}/index.html#{}", fragment(&scenario.text, report, moment_at(report, 0))?);
-    let lines = scenario.text.lines().map(str::trim);
-    let asks = lines.filter(|line| line.starts_with("ask") || line.starts_with("goal")).collect();
-    Ok(Item { name: String::new(), title, address, points, asks })
+    Ok(Item { name: String::new(), title, address, points, asks: choices_and_goals(scenario) })
+}
+
+/// What decides the points of a teacher's text, without the wording of its questions and goals.
+fn choices_and_goals(scenario: &recraft_scenario::model::Scenario) -> String {
+    let mut parts = Vec::new();
+    for step in &scenario.steps {
+        if let Instruction::Ask(question) = &step.instruction {
+            parts.extend(question.choices.iter().map(|choice| choice.text.as_str()));
+            parts.extend(question.answer.as_deref());
+        }
+    }
+    let goals = scenario.text.lines().filter(|line| line.trim_start().starts_with("goal"));
+    parts.extend(goals.filter_map(|goal| goal.split('"').nth(2)?.split('#').next()).map(str::trim));
+    parts.join("\n")
 }
 
 /// Names the chapters of the module in their addresses, so that the lab does not lead on to others.
@@ -271,6 +284,19 @@ fn zipped(files: &[(String, Vec<u8>)]) -> zip::result::ZipResult<Vec<u8>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_other_choices_answers_or_goals_make_another_lesson() {
+        let text = "recraft scenario 1\nnodes 3\nask \"How many?\" choices \"one\" | \"two\" answer \"two\"\n\
+                    task \"Crash it.\"\nallow crash\ngoal \"Down\" when n1 is down\n";
+        let is_same = |from, to| {
+            let [before, after] =
+                [text, &text.replace(from, to)].map(|text| recraft_scenario::parse(text).unwrap());
+            choices_and_goals(&before) == choices_and_goals(&after)
+        };
+        assert!(is_same("many", "much") && is_same("Down", "Off") && is_same("\n", " # note\n"));
+        assert!(!is_same("answer \"two", "answer \"one") && !is_same("n1 is", "n2 is"));
+    }
 
     #[test]
     fn only_the_chapters_of_a_module_are_told_which_chapters_it_has() {

@@ -298,6 +298,9 @@ impl Register<'_> {
             Err(why) => return own.doubts.push(why.to_string()),
         };
         own.hand_ins.push(place);
+        if hand_in.is_of_shared_browser {
+            own.doubts.push(t!("Work from this browser was handed in under another name before, so these can be another student’s answers.").into());
+        }
         let id = hand_in.id.trim();
         if own.id.is_empty() {
             id.clone_into(&mut own.id);

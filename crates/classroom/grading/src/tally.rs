@@ -151,7 +151,7 @@ pub fn hardest(tallies: &[Tally]) -> Vec<&Tally> {
     wrong
 }
 
-/// The tallies for the terminal, and then the doubts about the answers in them.
+/// The tallies for the terminal.
 #[must_use]
 pub fn text(course: &Course, marks: &ClassMarks) -> String {
     let mut text = String::new();
@@ -167,11 +167,18 @@ pub fn text(course: &Course, marks: &ClassMarks) -> String {
                 &format!("  {students:>5} {} {}\n", if is_right { '✓' } else { ' ' }, one_line(&answer, 200));
         }
     }
+    text
+}
+
+/// A line for each student about whose answers there is a doubt.
+#[must_use]
+pub fn doubts(course: &Course, marks: &ClassMarks) -> Vec<String> {
+    let mut lines = Vec::new();
     for student in &marks.students {
         let doubts = remarks::doubts(course, marks, student).join(signs().space);
         if !doubts.is_empty() {
-            text += &format!("{}\n", one_line(&with_colon(&student.name, doubts), usize::MAX));
+            lines.push(one_line(&with_colon(&student.name, doubts), usize::MAX));
         }
     }
-    text
+    lines
 }

@@ -25,7 +25,7 @@
 //! keeps the first answer to each question, so one work can have answers of several editions. All earlier versions are still
 //! read.
 //!
-//! Version 5 adds the number of [extra works](HandIn::extra) and the [fingerprints](HandIn::fingerprints). A code without
+//! Version 5 adds the fields of [`HandIn`] that follow its works. A code without
 //! them has version 4, because the browser stores all
 //! work as such a code, and SCORM modules of different ages share that storage.
 
@@ -65,6 +65,8 @@ pub struct HandIn {
     pub extra: usize,
     /// For each work that is a teacher's own text: its name, and the fingerprint of the questions that the student had.
     pub fingerprints: Vec<(String, u32)>,
+    /// Whether somebody else has handed in from this browser, whose work has not been deleted since.
+    pub is_of_shared_browser: bool,
 }
 
 /// The content of version 4.
@@ -128,7 +130,7 @@ pub struct SubmittedRun {
     pub at: Moment,
 }
 
-codec_of_record!(HandIn { name, id, works, extra, fingerprints });
+codec_of_record!(HandIn { name, id, works, extra, fingerprints, is_of_shared_browser });
 codec_of_record!(Version4 { name, id, works });
 codec_of_record!(Work { of, answers, played, practised });
 codec_of_record!(Practised { template, seed, edition, fingerprint, answer });
@@ -199,7 +201,9 @@ impl HandIn {
             played.run = played.run.without_names();
         }
         let (version, content) = match short {
-            Self { name, id, works, extra: 0, fingerprints } if fingerprints.is_empty() => {
+            Self { name, id, works, extra: 0, fingerprints, is_of_shared_browser: false }
+                if fingerprints.is_empty() =>
+            {
                 (4, codec::write(&Version4 { name, id, works }))
             }
             longer => (VERSION, codec::write(&longer)),

@@ -61,6 +61,8 @@ pub struct HandIn {
     done: Vec<String>,
     /// What the URL of the page asks for.
     asks: Option<Asks>,
+    /// The name of somebody else who has handed in from this browser.
+    earlier_student: Option<String>,
     /// Whether the student must confirm that the work of another one is deleted.
     not_you: bool,
     /// Whether the code contains all work, and not only the one on the stage.
@@ -277,6 +279,13 @@ impl HandIn {
             }
         }
         let has_work = self.own.iter().any(|work| !is_empty(work));
+        if has_taken_code && has_work && !self.works.is_known && keep::FIRST_SENDER.get().is_none() {
+            keep::FIRST_SENDER.set(Some(&format!(
+                "{}\n{}",
+                self.works.all.id.trim(),
+                self.works.all.name.trim()
+            )));
+        }
         self.given().filter(|_| has_taken_code && has_work).map(|given| given.name.clone())
     }
 
@@ -296,7 +305,18 @@ impl HandIn {
         others
     }
 
+    /// A student who corrects their name or their number leaves the other one as it was.
+    fn find_earlier_student(&self) -> Option<String> {
+        let sender = keep::FIRST_SENDER.get().filter(|_| !self.works.is_known)?;
+        let (id, name) = sender.split_once('\n')?;
+        let typed = &self.works.all;
+        let has_same_id = !id.is_empty() && id == typed.id.trim() && self.needs_id();
+        let has_same_name = name.to_lowercase() == typed.name.trim().to_lowercase();
+        if has_same_id || has_same_name { None } else { Some(name.to_owned()) }
+    }
+
     fn write(&mut self) {
+        self.earlier_student = self.find_earlier_student();
         (self.said, self.problem) = (None, None);
         self.code.clear();
         let name = self.works.all.name.trim();
@@ -316,7 +336,10 @@ impl HandIn {
             work.of = title.to_owned();
         }
         let extra = works.len() - self.own.len();
-        match (Code { name: name.into(), id: id.into(), works, extra, fingerprints }).write() {
+        let is_of_shared_browser = self.earlier_student.is_some();
+        match (Code { name: name.into(), id: id.into(), works, extra, fingerprints, is_of_shared_browser })
+            .write()
+        {
             Ok(code) => self.code = code,
             Err(bad) => self.problem = Some(bad.to_string()),
         }

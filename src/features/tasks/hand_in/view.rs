@@ -122,7 +122,13 @@ fn contents(state: &HandIn, on: &Callback<Msg>) -> Element {
         1..=ACTIONS_MAX => Some(t!("Your run: {actions}.", actions = state.done.join(signs().semicolon))),
         _ => Some(tn!(many, "Your run has {count} action.", "Your run has {count} actions.")),
     };
-    let name = state.works.all.name.trim();
+    let name = state.earlier_student.as_deref().unwrap_or_else(|| state.works.all.name.trim());
+    let earlier = state.earlier_student.as_ref().map(|name| {
+        p("note warn").id("hand-in-earlier").role("alert").child(t!(
+            "{name} has handed in from this browser, so the code can contain their answers. If that was not you, begin again.",
+            name
+        ))
+    });
     let not_you = (!state.works.is_known && !state.not_you).then(|| {
         button("link")
             .id("hand-in-not-you")
@@ -150,6 +156,7 @@ fn contents(state: &HandIn, on: &Callback<Msg>) -> Element {
     div("stack")
         .child(actions.map(|actions| p("").id("hand-in-actions").child(actions)))
         .child(state.own.iter().find_map(answer_notes::rule).map(|rule| p("").child(rule)))
+        .child(earlier)
         .child(not_you)
         .child(sure)
 }

@@ -43,7 +43,13 @@ const readOne = (text) => {
 
 // Each part begins with its id, because a teacher can add, move or change lessons. Earlier modules wrote no `#` and no ids.
 /** @param {Reached[]} all */
-const write = (all) => `#${all.map((one, place) => links[place].dataset.id + writeOne(one)).join(",")}`;
+const write = (all) => {
+  let text = `#${all.map((one, place) => links[place].dataset.id + writeOne(one)).join(",")}`;
+  for (const part of ofOtherLessons) if (text.length + part.length < 4096) text += `,${part}`;
+  return text;
+};
+/** @type {string[]} The stored parts of lessons that this module lacks. The teacher can bring them back. */
+let ofOtherLessons = [];
 /** What is stored for each lesson, if anything. @param {string} text @returns {(Reached | undefined)[]} */
 const read = (text) => {
   if (text.includes("=")) return readNames(text);
@@ -228,8 +234,12 @@ if (api) {
   copy = `recraft-module ${location.pathname} ${student}`;
   const data = get("cmi.suspend_data") || stored(copy);
   const kept = read(data);
-  // The platform's score is that of other lessons.
-  if (data.startsWith("#") && (kept.includes(undefined) || data.split(",").length !== links.length)) best = 0;
+  if (data.startsWith("#")) {
+    const parts = data.slice(1).split(",");
+    ofOtherLessons = parts.filter((part) => !links.some((link) => part.startsWith(link.dataset.id)));
+    // The platform's score can be that of other lessons.
+    if (kept.includes(undefined) || ofOtherLessons.length > 0) best = 0;
+  }
   reached = reached.map((none, place) => kept[place] ?? none);
   // An earlier module has not stored which answers were right, and a new browser does not know them. So these questions come again.
   if (!stored(copy)) reached = reached.map((one) => (one.marks === "" && one.score > 0 ? { ...one, place: "" } : one));

@@ -393,7 +393,9 @@ fn in_each_format(test: &str, codes: &[&str], class: &str) -> [String; 7] {
     [&[][..], &["--csv"], &["--excel"], &["--json"], &["--gradescope"], &["--gradebook"], &["--answers"]].map(
         |format| {
             let options = ["grade", "leader-election", work, "--class", list, "--answer-points", "0.5"];
-            out(&recraft(&[&options, format].concat()))
+            let output = recraft(&[&options, format].concat());
+            // The tally has no row for a student, so its doubts stand beside it.
+            if format == ["--answers"] { err(&output) } else { out(&output) }
         },
     )
 }
