@@ -17,7 +17,7 @@ pub struct Props {
     pub is_primary: bool,
     /// What to do with the copied text, if this is not obvious.
     pub next: Option<&'static str>,
-    /// Hears each press of the button.
+    /// Hears each press of the button, and each copy from the field.
     pub on_copy: Option<Callback<()>>,
 }
 
@@ -33,15 +33,14 @@ pub fn CopyField(props: &Props) -> Html {
             t!("The browser does not allow this page to copy. The text is selected: press Ctrl+C or ⌘C.")
         }
     };
+    let on_copy = props.on_copy.clone().unwrap_or_default();
     let copy = {
         let id = props.id;
         let text = props.text.clone();
         let latest = latest.clone();
-        let on_copy = props.on_copy.clone();
+        let on_copy = on_copy.clone();
         move |_: MouseEvent| {
-            if let Some(on_copy) = &on_copy {
-                on_copy.emit(());
-            }
+            on_copy.emit(());
             let text = text.clone();
             let latest = latest.clone();
             copy_from(id, move |copied| latest.set(Some((text, copied))));
@@ -57,7 +56,8 @@ pub fn CopyField(props: &Props) -> Html {
                 .attr("readonly", true)
                 .attr("spellcheck", "false")
                 .label(props.label)
-                .value(props.text.clone()),
+                .value(props.text.clone())
+                .on_copy(on_copy.reform(|_: Event| ())),
         )
         .child(
             button("button")

@@ -403,7 +403,7 @@ fn typing_over_the_name_of_another_student_warns_the_student_and_the_teacher() {
     lab.run("#header-hand-in");
     code(&mut lab, "Ivy");
     lab.run("#hand-in-save");
-    lab.send(Msg::HandIn(HandInMsg::Name("Ivy Box".into())));
+    code(&mut lab, "Ivy Box");
     assert!(!lab.has("hand-in-earlier"), "she has only completed her name");
     let of_jon = code(&mut lab, "Jon");
     assert!(lab.has("hand-in-earlier"));

@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use yew::html::{
-    onblur, onchange, onclick, onfocus, oninput, onkeydown, onpointercancel, onpointerdown, onpointerleave,
-    onpointermove, onpointerup, onscroll, onsubmit, ontoggle, onwheel,
+    onblur, onchange, onclick, oncopy, onfocus, oninput, onkeydown, onpointercancel, onpointerdown,
+    onpointerleave, onpointermove, onpointerup, onscroll, onsubmit, ontoggle, onwheel,
 };
 use yew::prelude::*;
 use yew::virtual_dom::Listener;
@@ -40,6 +40,11 @@ impl Element {
     /// Called for each change while the user types.
     pub fn on_input(self, told: impl Into<Callback<InputEvent>>) -> Self {
         self.listen(Rc::new(oninput::Wrapper::new(told.into())))
+    }
+
+    /// Called when the user copies the selected text.
+    pub fn on_copy(self, told: impl Into<Callback<Event>>) -> Self {
+        self.listen(Rc::new(oncopy::Wrapper::new(told.into())))
     }
 
     /// Called when the user submits a form.

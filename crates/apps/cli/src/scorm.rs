@@ -10,7 +10,6 @@ use recraft_figure::{fragment, moment_at};
 use recraft_grading::Assignment;
 use recraft_i18n::xml::escape;
 use recraft_scenario::chapters::{ChapterWork, Chapters};
-use recraft_scenario::model::Instruction;
 use recraft_scenario::player::Telling;
 use recraft_scenario::{Report, play_in_its_edition};
 use recraft_sim::hash::StableHasher;
@@ -56,7 +55,7 @@ struct Item {
     address: String,
     /// What `recraft grade` gives for it.
     points: usize,
-    /// See [`choices_and_goals`].
+    /// See [`questions_and_goals`].
     asks: String,
 }
 
@@ -146,20 +145,27 @@ fn item(path: &Path, scenario: &recraft_scenario::model::Scenario, report: &Repo
         ));
     }
     let address = format!("{LAB}/index.html#{}", fragment(&scenario.text, report, moment_at(report, 0))?);
-    Ok(Item { name: String::new(), title, address, points, asks: choices_and_goals(scenario) })
+    Ok(Item { name: String::new(), title, address, points, asks: questions_and_goals(scenario, report) })
 }
 
-/// What decides the points of a teacher's text, without the wording of its questions and goals.
-fn choices_and_goals(scenario: &recraft_scenario::model::Scenario) -> String {
+/// The questions of a teacher's text with their choices and right answers, and the conditions of its goals.
+fn questions_and_goals(scenario: &recraft_scenario::model::Scenario, report: &Report) -> String {
     let mut parts = Vec::new();
-    for step in &scenario.steps {
-        if let Instruction::Ask(question) = &step.instruction {
-            parts.extend(question.choices.iter().map(|choice| choice.text.as_str()));
-            parts.extend(question.answer.as_deref());
+    for told in &report.told {
+        match &told.what {
+            Telling::Asked(question) => {
+                parts.push(question.text.as_str());
+                parts.extend(question.choices.iter().map(|choice| choice.text.as_str()));
+                parts.extend(question.answer.as_deref());
+            }
+            Telling::Revealed { answer, .. } => parts.push(answer),
+            _ => {}
         }
     }
-    let goals = scenario.text.lines().filter(|line| line.trim_start().starts_with("goal"));
-    parts.extend(goals.filter_map(|goal| goal.split('"').nth(2)?.split('#').next()).map(str::trim));
+    for goal in scenario.text.lines().filter_map(|line| line.trim_start().strip_prefix("goal")) {
+        let condition = goal.split('"').nth(2).unwrap_or(goal);
+        parts.extend(condition.split('#').next().map(str::trim));
+    }
     parts.join("\n")
 }
 
@@ -286,16 +292,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_other_choices_answers_or_goals_make_another_lesson() {
-        let text = "recraft scenario 1\nnodes 3\nask \"How many?\" choices \"one\" | \"two\" answer \"two\"\n\
-                    task \"Crash it.\"\nallow crash\ngoal \"Down\" when n1 is down\n";
-        let is_same = |from, to| {
-            let [before, after] =
-                [text, &text.replace(from, to)].map(|text| recraft_scenario::parse(text).unwrap());
-            choices_and_goals(&before) == choices_and_goals(&after)
+    fn only_other_questions_answers_or_goals_make_another_lesson() {
+        let text = "recraft scenario 1\nnodes 3\ncrash n2\n\
+                    ask \"Is n3 down?\" choices \"Yes\" when n3 is down | \"No\" otherwise\nreveal because \"Look.\"\n\
+                    task \"Crash it.\"\nallow crash\ngoal n1 is down\n";
+        let of = |text: &str| {
+            let scenario = recraft_scenario::parse(text).unwrap();
+            questions_and_goals(&scenario, &play_in_its_edition(&scenario))
         };
-        assert!(is_same("many", "much") && is_same("Down", "Off") && is_same("\n", " # note\n"));
-        assert!(!is_same("answer \"two", "answer \"one") && !is_same("n1 is", "n2 is"));
+        for (from, to, is_same) in [
+            ("Look", "See", true),
+            ("\n", " # note\n", true),
+            ("Is n3", "Was n3", false),
+            ("crash n2", "crash n3", false),
+            ("goal n1", "goal n3", false),
+        ] {
+            assert_eq!(of(text) == of(&text.replace(from, to)), is_same, "{to}");
+        }
     }
 
     #[test]

@@ -21,7 +21,7 @@ mod gradebook;
 mod json;
 mod judged;
 mod lookup;
-mod names;
+pub mod names;
 mod owner;
 mod platform;
 mod points;

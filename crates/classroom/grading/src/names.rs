@@ -59,7 +59,8 @@ pub(crate) fn likeness(one: &[String], other: &[String]) -> usize {
 }
 
 /// Whether each name has a word that the other lacks. A missing middle name and `Ben` for `Benny` are no such difference.
-pub(crate) fn contradict(one: &str, other: &str) -> bool {
+#[must_use]
+pub fn contradict(one: &str, other: &str) -> bool {
     let has_own_word = |name: &str, other: &str| {
         let other = sorted_words(other);
         sorted_words(name)

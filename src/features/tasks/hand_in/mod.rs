@@ -6,6 +6,7 @@
 mod view;
 
 use recraft_explain::words::outside::command_words;
+use recraft_grading::names;
 use recraft_i18n::t;
 use recraft_scenario::chapters::ChapterWork;
 use recraft_scenario::practice::quiz::Quiz;
@@ -305,13 +306,13 @@ impl HandIn {
         others
     }
 
-    /// A student who corrects their name or their number leaves the other one as it was.
+    /// A student who corrects their name or their number leaves the other one as it was, or only adds to the name.
     fn find_earlier_student(&self) -> Option<String> {
         let sender = keep::FIRST_SENDER.get().filter(|_| !self.works.is_known)?;
         let (id, name) = sender.split_once('\n')?;
         let typed = &self.works.all;
         let has_same_id = !id.is_empty() && id == typed.id.trim() && self.needs_id();
-        let has_same_name = name.to_lowercase() == typed.name.trim().to_lowercase();
+        let has_same_name = !names::contradict(name, &typed.name);
         if has_same_id || has_same_name { None } else { Some(name.to_owned()) }
     }
 

@@ -50,6 +50,8 @@ const write = (all) => {
 };
 /** @type {string[]} The stored parts of lessons that this module lacks. The teacher can bring them back. */
 let ofOtherLessons = [];
+// Whether the teacher has put a new lesson in the place of one that the student had.
+let isChanged = false;
 /** What is stored for each lesson, if anything. @param {string} text @returns {(Reached | undefined)[]} */
 const read = (text) => {
   if (text.includes("=")) return readNames(text);
@@ -194,7 +196,7 @@ const add = (place, { kind, completed, score, answers }) => {
     if (marks[question] === "o") marks[question] = mark;
     else if (marks[question] !== mark) isRepeat = true;
   });
-  status.textContent = isRepeat ? "You have answered questions of this part before. Only your first answers count." : "";
+  if (isRepeat) status.textContent = "You have answered questions of this part before. Only your first answers count.";
   if (isClosed) return;
   // A task follows the questions of its lesson.
   if (kind === "task" && completed) marks[points - 1] = "r";
@@ -237,6 +239,7 @@ if (api) {
   if (data.startsWith("#")) {
     const parts = data.slice(1).split(",");
     ofOtherLessons = parts.filter((part) => !links.some((link) => part.startsWith(link.dataset.id)));
+    isChanged = kept.includes(undefined) && ofOtherLessons.length > 0;
     // The platform's score can be that of other lessons.
     if (kept.includes(undefined) || ofOtherLessons.length > 0) best = 0;
   }
@@ -290,3 +293,4 @@ choose(
     reached.findIndex((one) => !one.done),
   ),
 );
+if (isChanged) status.textContent = "Your teacher has changed this module, so some parts begin again.";

@@ -240,6 +240,11 @@ fn a_module_opens_each_own_text_and_keeps_the_answers_of_another_tab() {
         page.go_to(&format!("{}?ben#{data},zzzer", site.url()))?;
         in_lab(page, |page| page.wait_for_text("Second?"))?;
         assert_eq!(stored_marks(page)?, "o,er,er", "the last part is of a lesson that the module has lost");
+        page.go_to(&format!("{}scorm.js", site.url()))?;
+        page.go_to(&format!("{}?cy##zzzer", site.url()))?;
+        page.within(&page.find("iframe")?, |page| {
+            page.wait_for_text("Your teacher has changed this module")
+        })?;
         // The teacher has deleted the first attempt, and the student has answered again on another computer.
         page.go_to(&format!("{}scorm.js", site.url()))?;
         page.go_to(&format!("{}?ada#0,ew", site.url()))?;
