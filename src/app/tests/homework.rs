@@ -404,6 +404,8 @@ fn typing_over_the_name_of_another_student_warns_the_student_and_the_teacher() {
     code(&mut lab, "Ivy");
     lab.run("#hand-in-save");
     code(&mut lab, "Ivy Box");
+    assert!(lab.has("hand-in-earlier"), "the number is another one, too");
+    lab.send(Msg::HandIn(HandInMsg::Id("Ivy".into())));
     assert!(!lab.has("hand-in-earlier"), "she has only completed her name");
     let of_jon = code(&mut lab, "Jon");
     assert!(lab.has("hand-in-earlier"));
@@ -412,6 +414,20 @@ fn typing_over_the_name_of_another_student_warns_the_student_and_the_teacher() {
     code(&mut lab, "Jon");
     assert!(!lab.has("hand-in-earlier"));
     assert!(marks(&[&of_jon]).text("marks-table").contains("under another name"));
+}
+
+#[test]
+fn without_numbers_only_a_longer_form_of_a_name_is_the_same_student() {
+    let mut lab = Lab::open("?chapters=4&ask=name");
+    follow(&mut lab, true, |lab| !lab.app.hand_in.works().is_empty());
+    lab.run("#header-hand-in");
+    code(&mut lab, "Wei Li");
+    lab.run("#hand-in-save");
+    for (name, warns) in [("li, wei", false), ("Wei Ming Li", false), ("Wei Liu", true), ("Lisa Weiss", true)]
+    {
+        code(&mut lab, name);
+        assert_eq!(lab.has("hand-in-earlier"), warns, "{name}");
+    }
 }
 
 #[test]

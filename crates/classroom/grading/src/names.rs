@@ -59,8 +59,7 @@ pub(crate) fn likeness(one: &[String], other: &[String]) -> usize {
 }
 
 /// Whether each name has a word that the other lacks. A missing middle name and `Ben` for `Benny` are no such difference.
-#[must_use]
-pub fn contradict(one: &str, other: &str) -> bool {
+pub(crate) fn contradict(one: &str, other: &str) -> bool {
     let has_own_word = |name: &str, other: &str| {
         let other = sorted_words(other);
         sorted_words(name)
@@ -68,6 +67,13 @@ pub fn contradict(one: &str, other: &str) -> bool {
             .any(|word| !other.iter().any(|known| known.starts_with(word) || word.starts_with(known)))
     };
     has_own_word(one, other) && has_own_word(other, one)
+}
+
+/// Whether `longer` has all words of a name, as after a student has added their last name. `Wei Liu` does not extend `Wei Li`.
+#[must_use]
+pub fn extends_name(longer: &str, name: &str) -> bool {
+    let longer = sorted_words(longer);
+    sorted_words(name).iter().all(|word| longer.contains(word))
 }
 
 /// Whether two names can belong to one person.

@@ -6,7 +6,7 @@
 mod view;
 
 use recraft_explain::words::outside::command_words;
-use recraft_grading::names;
+use recraft_grading::extends_name;
 use recraft_i18n::t;
 use recraft_scenario::chapters::ChapterWork;
 use recraft_scenario::practice::quiz::Quiz;
@@ -312,7 +312,9 @@ impl HandIn {
         let (id, name) = sender.split_once('\n')?;
         let typed = &self.works.all;
         let has_same_id = !id.is_empty() && id == typed.id.trim() && self.needs_id();
-        let has_same_name = !names::contradict(name, &typed.name);
+        let has_other_id = !id.is_empty() && self.needs_id() && !has_same_id;
+        let has_same_name =
+            extends_name(&typed.name, name) && (!has_other_id || extends_name(name, &typed.name));
         if has_same_id || has_same_name { None } else { Some(name.to_owned()) }
     }
 
