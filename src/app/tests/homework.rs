@@ -407,6 +407,8 @@ fn typing_over_the_name_of_another_student_warns_the_student_and_the_teacher() {
     assert!(lab.has("hand-in-earlier"), "the number is another one, too");
     lab.send(Msg::HandIn(HandInMsg::Id("Ivy".into())));
     assert!(!lab.has("hand-in-earlier"), "she has only completed her name");
+    lab.send(Msg::HandIn(HandInMsg::Name("Jon".into())));
+    assert!(lab.has("hand-in-earlier"), "Jon has left her number in its field");
     let of_jon = code(&mut lab, "Jon");
     assert!(lab.has("hand-in-earlier"));
     assert_eq!(lab.text("hand-in-not-you"), "Not Ivy?");

@@ -100,8 +100,11 @@ fn different_answers_give_no_points_until_the_teacher_says_which_came_first() {
     assert_eq!(saved(&mut teacher), [["? Ada", "", "6"]]);
     teacher.run("#marks-case-0-0");
     // This hand-in raises a case that comes before Ada's.
-    let other = HandIn { name: "Zed".into(), id: "Ada".into(), works: chapter(4, &[]), ..HandIn::default() };
-    add_files(&mut teacher, &[&other.write().unwrap()]);
+    let place = "Cy Marsh_7_assignsubmission_file/a.txt".into();
+    let other = Piece::Text { place, sender: String::new(), text: code("Zed", chapter(4, &[]), 0) };
+    teacher.send(Msg::Marks(MarksMsg::Unpacking));
+    teacher.send(Msg::Marks(MarksMsg::Unpacked(Ok(vec![other]))));
+    teacher.wait();
     assert_eq!(saved(&mut teacher), [["? Zed", "", "6"], ["Ada", "2", "6"]]);
 }
 

@@ -208,11 +208,15 @@ fn class_list(readings: &[Reading], found: &[Found]) -> Result<ClassList, String
 /// Separates the tasks and lessons from the places of the hand-ins. A scenario without a task and without questions can
 /// be a run that a student saved.
 fn course(paths: &[PathBuf]) -> Result<(Course, Vec<PathBuf>), String> {
-    let mut course = Vec::new();
+    let mut course = Course::new();
     let mut places = Vec::new();
+    // The title and the text of each lesson or task so far, and whether it is from a file.
+    let mut texts = Vec::<(String, String, bool)>::new();
     for path in paths {
         if let Some(quiz) = library::quiz(path)? {
-            course.push(quiz);
+            if course.iter().all(|known| known.name != quiz.name) {
+                course.push(quiz);
+            }
             continue;
         }
         let is_scenario = path.extension().is_some_and(|extension| extension == "scenario");
@@ -237,7 +241,20 @@ fn course(paths: &[PathBuf]) -> Result<(Course, Vec<PathBuf>), String> {
         // Hand-ins contain the whole name of a lesson: `02-leader-election`, not `leader-election`.
         let name = library::full_name(path).unwrap_or(&file);
         match Assignment::new(name, &scenario).map_err(|why| format!("{}: {why}", path.display()))? {
+            // A folder of hand-ins can have a copy of the teacher's file, and two sets of chapters can overlap.
+            Some(_) if texts.iter().any(|(_, text, _)| *text == scenario.text) => {}
             Some(assignment) => {
+                let is_file = path.is_file();
+                if texts.iter().any(|(title, _, is_other_file)| {
+                    *title == assignment.title && (is_file || *is_other_file)
+                }) {
+                    return Err(format!(
+                        "{}: two different texts have the title “{}”, and hand-ins name only the title. Mark with one at a time",
+                        path.display(),
+                        assignment.title
+                    ));
+                }
+                texts.push((assignment.title.clone(), scenario.text.clone(), is_file));
                 course.push(assignment.with_earlier_texts(&library::earlier_texts(name, &scenario)));
             }
             None => places.push(path.clone()),

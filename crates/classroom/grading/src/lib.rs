@@ -39,7 +39,7 @@ pub use gradebook::{Filling, Gradebook, gradebook};
 #[cfg(feature = "files")]
 pub use json::{json, json_of_one};
 pub use judged::EVENTS_MAX;
-pub use names::extends_name;
+pub use names::{contradict, extends_name};
 pub use points::{Points, Worth};
 pub use reading::Reading;
 pub use students::{ClassMarks, EqualRuns, Student, StudentMark, Unclear};

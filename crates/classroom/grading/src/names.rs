@@ -59,7 +59,8 @@ pub(crate) fn likeness(one: &[String], other: &[String]) -> usize {
 }
 
 /// Whether each name has a word that the other lacks. A missing middle name and `Ben` for `Benny` are no such difference.
-pub(crate) fn contradict(one: &str, other: &str) -> bool {
+#[must_use]
+pub fn contradict(one: &str, other: &str) -> bool {
     let has_own_word = |name: &str, other: &str| {
         let other = sorted_words(other);
         sorted_words(name)
@@ -72,8 +73,8 @@ pub(crate) fn contradict(one: &str, other: &str) -> bool {
 /// Whether `longer` has all words of a name, as after a student has added their last name. `Wei Liu` does not extend `Wei Li`.
 #[must_use]
 pub fn extends_name(longer: &str, name: &str) -> bool {
-    let longer = sorted_words(longer);
-    sorted_words(name).iter().all(|word| longer.contains(word))
+    let [longer, name] = [longer, name].map(sorted_words);
+    are_same(&longer, &name) || name.iter().all(|word| longer.contains(word))
 }
 
 /// Whether two names can belong to one person.

@@ -78,8 +78,8 @@ pub(crate) struct Owners<'a> {
     class: Option<&'a Lookup<'a>>,
     /// The typed names in each folder and file, and of each sender.
     names: BTreeMap<String, BTreeSet<String>>,
-    /// The first name that was typed with each number.
-    first_names: BTreeMap<String, String>,
+    /// The names that were typed with each number.
+    names_of_id: BTreeMap<String, BTreeSet<String>>,
     /// The students whose own number or mail address stands in a hand-in.
     claimed: SmallSet<usize>,
 }
@@ -87,13 +87,13 @@ pub(crate) struct Owners<'a> {
 impl<'a> Owners<'a> {
     pub(crate) fn new(all: &[Found], class: Option<&'a Lookup<'a>>) -> Self {
         let mut owners =
-            Self { class, names: BTreeMap::new(), first_names: BTreeMap::new(), claimed: SmallSet::new() };
+            Self { class, names: BTreeMap::new(), names_of_id: BTreeMap::new(), claimed: SmallSet::new() };
         for found in all.iter().filter(|found| found.what.is_ok()) {
             let (name, id) = typed(found);
             for path in parts(&found.place).map(|(path, _)| path).chain([&*found.sender]) {
                 owners.names.entry(path.to_owned()).or_default().insert(name.to_lowercase());
             }
-            owners.first_names.entry(id.to_lowercase()).or_insert(name);
+            owners.names_of_id.entry(id.to_lowercase()).or_default().insert(name);
             if let Some(class) = class {
                 for row in class.with_id(id) {
                     owners.claimed.insert(row);
@@ -118,16 +118,24 @@ impl<'a> Owners<'a> {
 
     /// What does not fit, as far as this shows without a class list.
     fn without_list(&self, found: &Found) -> Option<String> {
-        let (name, id) = typed(found);
+        let (name, _) = typed(found);
         if let Some(owner) = owner_in_moodle(&found.place)
             && !are_alike(owner, &name)
         {
             return Some(t!("The folder or file of {owner} has the code of {name}.", owner, name));
         }
-        let other = self
-            .first_names
-            .get(&id.to_lowercase())
-            .filter(|other| !id.is_empty() && !are_alike(other, &name))?;
+        self.other_name_with_number(found, |other, name| !are_alike(other, name))
+    }
+
+    /// Says so if a name that differs in this way was typed with the same number.
+    pub(crate) fn other_name_with_number(
+        &self,
+        found: &Found,
+        differ: fn(&str, &str) -> bool,
+    ) -> Option<String> {
+        let (name, id) = typed(found);
+        let names = self.names_of_id.get(&id.to_lowercase()).filter(|_| !id.is_empty())?;
+        let other = names.iter().find(|other| differ(other, &name))?;
         Some(t!("{name} and {other} have typed the same number, {id}.", name, other, id))
     }
 

@@ -18,6 +18,7 @@ use crate::counting::assigned_works;
 use crate::course::{Assignment, Chosen, Course, assignment_named, assignments_like};
 use crate::judged::{Done, Job, Judged};
 use crate::lookup::Lookup;
+use crate::names::contradict;
 use crate::owner::{Owner, Owners, typed};
 use crate::table::one_line;
 use crate::{Class, Found};
@@ -193,6 +194,10 @@ pub(crate) fn assign_hand_ins(
     let mut register = Register { course, class, marks, jobs: Vec::new(), known: BTreeMap::new() };
     for found in found {
         for student in register.students_of(&found, owners.of(&found), lookup.as_ref()) {
+            let own = &mut register.marks.students[student];
+            if !own.is_unclear {
+                own.doubts.extend(owners.other_name_with_number(&found, contradict));
+            }
             register.add(student, found.clone());
         }
     }

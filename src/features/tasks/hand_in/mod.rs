@@ -6,7 +6,7 @@
 mod view;
 
 use recraft_explain::words::outside::command_words;
-use recraft_grading::extends_name;
+use recraft_grading::{contradict, extends_name};
 use recraft_i18n::t;
 use recraft_scenario::chapters::ChapterWork;
 use recraft_scenario::practice::quiz::Quiz;
@@ -306,7 +306,7 @@ impl HandIn {
         others
     }
 
-    /// A student who corrects their name or their number leaves the other one as it was, or only adds to the name.
+    /// A student can complete their name, or correct their number. The same number proves little, because it is filled in already.
     fn find_earlier_student(&self) -> Option<String> {
         let sender = keep::FIRST_SENDER.get().filter(|_| !self.works.is_known)?;
         let (id, name) = sender.split_once('\n')?;
@@ -315,7 +315,11 @@ impl HandIn {
         let has_other_id = !id.is_empty() && self.needs_id() && !has_same_id;
         let has_same_name =
             extends_name(&typed.name, name) && (!has_other_id || extends_name(name, &typed.name));
-        if has_same_id || has_same_name { None } else { Some(name.to_owned()) }
+        if has_same_name || (has_same_id && !contradict(name, &typed.name)) {
+            None
+        } else {
+            Some(name.to_owned())
+        }
     }
 
     fn write(&mut self) {

@@ -493,6 +493,26 @@ fn tasks_without_titles_that_begin_alike_each_find_their_solution() {
 }
 
 #[test]
+fn one_number_with_two_names_is_a_doubt_about_both() {
+    let files = [("a.txt", &*solved("Maria Garcia", "11")), ("b.txt", &*solved("Maria Lopez", "11"))];
+    for class in ["", "Name\nMaria Garcia\nMaria Lopez\n"] {
+        let csv = out(&grade("class-one-number", &files, class.as_bytes(), &["--csv"]));
+        assert_eq!(csv.matches("have typed the same number, 11.").count(), 2, "{csv}");
+    }
+}
+
+#[test]
+fn work_that_is_named_twice_counts_once() {
+    let files = [("a.txt", &*solved("Ada", ""))];
+    let twice = ["stop-a-cluster", "chapters-1", "chapters-1", "chapter-1"];
+    let table = out(&grade("class-twice", &files, b"", &twice));
+    assert!(table.contains("1 / 8"), "{table}");
+    let text = "recraft scenario 1\ntitle \"Stop a cluster\"\nnodes 3\nask \"?\" choices \"a\" | \"b\" answer \"a\"\n";
+    let refused = grade("class-twice", &files, b"", &[&super::file("same-title", text)]);
+    assert!(err(&refused).contains("two different texts have the title"), "{}", err(&refused));
+}
+
+#[test]
 fn a_worksheet_in_any_language_gets_its_grades() {
     let files = [("a.txt", &*solved("Ada Quill", ""))];
     for worksheet in [
