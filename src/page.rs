@@ -51,6 +51,8 @@ pub struct Page {
     pub awaits_run: bool,
     /// What is wrong with the URL or the language. Opening a run removes each notice, so the page says this again afterwards.
     pub address_problem: Option<String>,
+    /// The option `ask=…` with which the page was opened. The URL loses it when another activity opens.
+    pub first_ask: Option<String>,
     pub places: Places,
     pub device: Device,
     /// The options of the lab inside another page.
@@ -82,6 +84,9 @@ impl Page {
             has_opened: false,
             awaits_run: false,
             address_problem: None,
+            first_ask: browser_tab::options(&browser::place())
+                .find(|option| option.starts_with("ask="))
+                .map(str::to_owned),
             places,
             device: Device::new(&on),
             embedded,

@@ -22,7 +22,7 @@ pub(super) fn make_link(page: &Page, number: u32) {
     let address = browser::address();
     let query = browser::query();
     // A link is homework only if it asks for a hand-in.
-    let default = page.name_in_hand_ins().map(|_| "ask=name");
+    let default = page.name_in_hand_ins().map(|_| page.first_ask.as_deref().unwrap_or("ask=name"));
     let asks = query.split('&').find(|option| option.starts_with("ask=")).or(default);
     let made = move |link| on.emit(Msg::Sharing(SharingMsg::ForStudents(number, link)));
     match page.activity().handout(&page.session) {

@@ -18,7 +18,7 @@ use crate::counting::assigned_works;
 use crate::course::{Assignment, Chosen, Course, assignment_named, assignments_like};
 use crate::judged::{Done, Job, Judged};
 use crate::lookup::Lookup;
-use crate::names::contradict;
+use crate::names::extends_name;
 use crate::owner::{Owner, Owners, typed};
 use crate::table::one_line;
 use crate::{Class, Found};
@@ -196,7 +196,9 @@ pub(crate) fn assign_hand_ins(
         for student in register.students_of(&found, owners.of(&found), lookup.as_ref()) {
             let own = &mut register.marks.students[student];
             if !own.is_unclear {
-                own.doubts.extend(owners.other_name_with_number(&found, contradict));
+                own.doubts.extend(owners.other_name_with_number(&found, |one, other| {
+                    !extends_name(one, other) && !extends_name(other, one)
+                }));
             }
             register.add(student, found.clone());
         }

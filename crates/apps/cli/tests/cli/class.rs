@@ -494,8 +494,11 @@ fn tasks_without_titles_that_begin_alike_each_find_their_solution() {
 
 #[test]
 fn one_number_with_two_names_is_a_doubt_about_both() {
-    let files = [("a.txt", &*solved("Maria Garcia", "11")), ("b.txt", &*solved("Maria Lopez", "11"))];
-    for class in ["", "Name\nMaria Garcia\nMaria Lopez\n"] {
+    let marias = ["Maria Garcia", "Maria Lopez"];
+    for (names, class) in
+        [(marias, ""), (marias, "Name\nMaria Garcia\nMaria Lopez\n"), (["王伟", "王伟明"], "")]
+    {
+        let files = [("a.txt", &*solved(names[0], "11")), ("b.txt", &*solved(names[1], "11"))];
         let csv = out(&grade("class-one-number", &files, class.as_bytes(), &["--csv"]));
         assert_eq!(csv.matches("have typed the same number, 11.").count(), 2, "{csv}");
     }
