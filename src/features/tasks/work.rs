@@ -89,7 +89,7 @@ fn fill_gaps(work: &mut Work, other: Work) {
 }
 
 impl Works {
-    /// The work of a student whom a learning platform has named. Each has their own, apart from what anybody has done in this
+    /// The work of a student whom a learning platform has named. Each has their own, apart from the work done in this
     /// browser outside a module.
     pub fn of_platform(id: &str, name: &str) -> Merged<Self> {
         let mut own = Merged::<Self>::stored_for(id);

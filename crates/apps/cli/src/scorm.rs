@@ -55,7 +55,7 @@ struct Item {
     address: String,
     /// What `recraft grade` gives for it.
     points: usize,
-    /// See [`questions_and_goals`].
+    /// The questions and goals of a teacher's own text. If they change, the stored results no longer fit.
     asks: String,
 }
 

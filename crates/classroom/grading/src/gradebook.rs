@@ -247,7 +247,11 @@ impl Column<'_> {
         let old = self.class.rows[row].get(self.place?)?;
         let is_same = old == grade || read_points(old).is_some_and(|old| Some(old) == read_points(grade));
         // Moodle and Blackboard write these into a cell without a grade.
-        (!is_same && !["", "-", "Needs Grading"].contains(&old.as_str())).then_some(old)
+        let is_blank = ["", "-", "Needs Grading"].contains(&old.as_str());
+        if is_same || is_blank {
+            return None;
+        }
+        Some(old)
     }
 
     /// The full marks of the column, if the list states them.

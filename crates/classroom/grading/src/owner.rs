@@ -134,7 +134,10 @@ impl<'a> Owners<'a> {
         differ: fn(&str, &str) -> bool,
     ) -> Option<String> {
         let (name, id) = typed(found);
-        let names = self.names_of_id.get(&id.to_lowercase()).filter(|_| !id.is_empty())?;
+        if id.is_empty() {
+            return None;
+        }
+        let names = self.names_of_id.get(&id.to_lowercase())?;
         let other = names.iter().find(|other| differ(other, &name))?;
         Some(t!("{name} and {other} have typed the same number, {id}.", name, other, id))
     }

@@ -25,9 +25,8 @@
 //! keeps the first answer to each question, so one work can have answers of several editions. All earlier versions are still
 //! read.
 //!
-//! Version 5 adds the fields of [`HandIn`] that follow its works. A code without
-//! them has version 4, because the browser stores all
-//! work as such a code, and SCORM modules of different ages share that storage.
+//! Version 5 adds the fields of [`HandIn`] that follow its works. A code without them has version 4, because the browser
+//! stores all work as such a code, and SCORM modules of different ages share that storage.
 
 mod earlier;
 
@@ -65,7 +64,7 @@ pub struct HandIn {
     pub extra: usize,
     /// For each work that is a teacher's own text: its name, and the fingerprint of the questions that the student had.
     pub fingerprints: Vec<(String, u32)>,
-    /// Whether somebody else has handed in from this browser, whose work has not been deleted since.
+    /// Whether another student has handed in from this browser, whose work has not been deleted since.
     pub is_of_shared_browser: bool,
 }
 

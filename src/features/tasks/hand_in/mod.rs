@@ -62,7 +62,7 @@ pub struct HandIn {
     done: Vec<String>,
     /// What the URL of the page asks for.
     asks: Option<Asks>,
-    /// The name of somebody else who has handed in from this browser.
+    /// The name of another student who has handed in from this browser.
     earlier_student: Option<String>,
     /// Whether the student must confirm that the work of another one is deleted.
     not_you: bool,
@@ -287,7 +287,10 @@ impl HandIn {
                 self.works.all.name.trim()
             )));
         }
-        self.given().filter(|_| has_taken_code && has_work).map(|given| given.name.clone())
+        if !has_taken_code || !has_work {
+            return None;
+        }
+        self.given().map(|given| given.name.clone())
     }
 
     /// The work of other lessons and tasks.
@@ -308,7 +311,10 @@ impl HandIn {
 
     /// A student can complete their name, or correct their number. The same number proves little, because it is filled in already.
     fn find_earlier_student(&self) -> Option<String> {
-        let sender = keep::FIRST_SENDER.get().filter(|_| !self.works.is_known)?;
+        if self.works.is_known {
+            return None;
+        }
+        let sender = keep::FIRST_SENDER.get()?;
         let (id, name) = sender.split_once('\n')?;
         let typed = &self.works.all;
         let has_same_id = !id.is_empty() && id == typed.id.trim() && self.needs_id();
