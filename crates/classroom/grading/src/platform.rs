@@ -70,51 +70,87 @@ pub(crate) fn participant(cell: &str) -> Option<(&str, &str)> {
 }
 
 /// The column of the grades, if these are the students of a worksheet. They have the same word before their number, and the same
-/// maximum or scale after their grade. The teacher can have added a few other lines.
+/// maximum or scale after their grade.
 pub(crate) fn grade_in_worksheet(lines: &[Row]) -> Option<usize> {
-    let rows: Vec<&Row> = lines.iter().filter(|row| participant(&row[0]).is_some()).collect();
-    let first = rows.first()?;
-    let word = |row: &Row| participant(&row[0]).map(|(word, _)| word.to_owned());
-    if 2 * rows.len() <= lines.len() || rows.iter().any(|row| word(row) != word(first)) {
-        return None;
-    }
-    let numbers: BTreeSet<&String> = rows.iter().map(|row| &row[0]).collect();
-    if numbers.len() < rows.len() {
-        return None;
-    }
-    let is_constant = |column: &usize| rows.iter().all(|row| row.get(*column) == first.get(*column));
-    let constant = || (2..first.len()).filter(is_constant);
-    // A few cells can have a word such as “excused”, or a bonus.
-    let are_grades = |next: usize, fits: &dyn Fn(&str) -> bool| {
-        2 * rows.iter().filter(|row| row[next - 1].is_empty() || fits(&row[next - 1])).count() >= rows.len()
+    let sheet = Participants::among(lines)?;
+    let constant = || sheet.constant_columns();
+    // A year or a number of credits is constant, too. So the forms that Moodle itself writes come first.
+    let as_exported = constant()
+        .find(|&column| sheet.has_two_decimals(column) && sheet.is_maximum(column))
+        .or_else(|| constant().find(|&column| sheet.words(column).len() > 1 && sheet.is_scale(column)));
+    // From the right, because an empty column about the student can stand before a constant one, too.
+    let as_saved_again = || {
+        constant()
+            .rfind(|&column| sheet.is_like_saved_maximum(column) && sheet.is_maximum(column))
+            .or_else(|| constant().rfind(|&column| sheet.is_scale(column)))
     };
-    let is_maximum = |&next: &usize| {
-        let Some(maximum) = Maximum::read(&first[next]) else { return false };
-        are_grades(next, &|grade| read_points(grade).is_some_and(|grade| grade <= maximum.points))
-    };
-    let is_scale = |&next: &usize| {
-        let words = words_in(&first[next]);
+    Some(as_exported.or_else(as_saved_again)? - 1)
+}
+
+/// The lines of a table that begin like those of a worksheet. There is at least one.
+struct Participants<'a>(Vec<&'a Row>);
+
+impl<'a> Participants<'a> {
+    /// `None` unless most lines begin with the same word and a number of their own. The teacher can have added a few other lines.
+    fn among(lines: &'a [Row]) -> Option<Self> {
+        let rows: Vec<&Row> = lines.iter().filter(|row| participant(&row[0]).is_some()).collect();
+        let words: BTreeSet<&str> = rows.iter().filter_map(|row| Some(participant(&row[0])?.0)).collect();
+        let numbered: BTreeSet<&String> = rows.iter().map(|row| &row[0]).collect();
+        if 2 * rows.len() <= lines.len() || words.len() > 1 || numbered.len() < rows.len() {
+            return None;
+        }
+        Some(Self(rows))
+    }
+
+    /// The cell that all lines have in a [constant column](Self::constant_columns).
+    fn value(&self, column: usize) -> &str {
+        &self.0[0][column]
+    }
+
+    /// The words of the scale that a constant column would be.
+    fn words(&self, column: usize) -> Vec<String> {
+        words_in(self.value(column))
+    }
+
+    /// The columns in which all lines have the same cell, and before which there is room for a grade.
+    fn constant_columns(&self) -> impl DoubleEndedIterator<Item = usize> {
+        let first = self.0[0];
+        (2..first.len()).filter(move |&column| self.0.iter().all(|row| row.get(column) == first.get(column)))
+    }
+
+    /// Whether most cells before this column are empty or fit it. A few can have a word such as “excused”, or a bonus.
+    fn follows_grades(&self, column: usize, fits: impl Fn(&str) -> bool) -> bool {
+        let cells = self.0.iter().map(|row| &row[column - 1]);
+        2 * cells.filter(|cell| cell.is_empty() || fits(cell)).count() >= self.0.len()
+    }
+
+    fn is_maximum(&self, column: usize) -> bool {
+        let Some(maximum) = Maximum::read(self.value(column)) else { return false };
+        self.follows_grades(column, |grade| read_points(grade).is_some_and(|grade| grade <= maximum.points))
+    }
+
+    fn is_scale(&self, column: usize) -> bool {
+        let words = self.words(column);
         // Neither a date nor the dash in an empty cell is a scale.
         let is_word = |word: &String| word.contains(char::is_alphabetic) && !word.contains(char::is_numeric);
         (words.len() > 1 || words.iter().any(is_word))
-            && are_grades(next, &|grade| words.iter().any(|word| word == grade))
-    };
-    // A year or a number of credits is constant, too. Moodle writes two decimals. A spreadsheet can drop them, but then the next
-    // column still says in words whether the grade can be changed, unless the teacher has deleted the rest.
-    let has_decimals =
-        |next: &usize| first[*next].rsplit_once(['.', ',']).is_some_and(|(_, last)| last.len() >= 2);
-    let has_lines = |next: &usize| words_in(&first[*next]).len() > 1;
-    let is_like_saved = |next: &usize| {
-        let has_word = |row: &&Row| row.get(next + 1).is_some_and(|cell| cell.contains(char::is_alphabetic));
-        let is_small = read_points(&first[*next]).is_some_and(|points| points <= Points::whole(1_000));
-        let is_trimmed = first.len() == next + 1 && rows.iter().all(|row| row[next - 1].is_empty());
-        is_small && (is_trimmed || (first.len() > next + 2 && rows.iter().all(has_word)))
-    };
-    let next = constant().filter(has_decimals).find(is_maximum);
-    let next = next.or_else(|| constant().filter(has_lines).find(is_scale));
-    // From the right, because an empty column about the student can stand before a constant one, too.
-    let next = next.or_else(|| constant().filter(is_like_saved).rfind(is_maximum));
-    Some(next.or_else(|| constant().rfind(is_scale))? - 1)
+            && self.follows_grades(column, |grade| words.iter().any(|word| word == grade))
+    }
+
+    fn has_two_decimals(&self, column: usize) -> bool {
+        self.value(column).rsplit_once(['.', ',']).is_some_and(|(_, decimals)| decimals.len() >= 2)
+    }
+
+    /// Whether this can be a maximum whose decimals a spreadsheet has dropped. Then the next column still says in words whether the
+    /// grade can be changed, unless the teacher has deleted the rest.
+    fn is_like_saved_maximum(&self, column: usize) -> bool {
+        let width = self.0[0].len();
+        let is_small = read_points(self.value(column)).is_some_and(|points| points <= Points::whole(1_000));
+        let is_trimmed = width == column + 1 && self.0.iter().all(|row| row[column - 1].is_empty());
+        let has_word =
+            |row: &&Row| row.get(column + 1).is_some_and(|cell| cell.contains(char::is_alphabetic));
+        is_small && (is_trimmed || (width > column + 2 && self.0.iter().all(has_word)))
+    }
 }
 
 /// The column of the names in a worksheet, which is the second one. In anonymous marking, that one has the status instead.

@@ -348,7 +348,11 @@ impl Register<'_> {
             self.marks.titles.insert(name.clone(), title.unwrap_or(&name).clone());
             own.other_works.insert(name);
         }
-        for &assignment in alike.iter().filter(|_| !work.of.is_empty()) {
+        // A text without a title has no other name, so there is nothing to report.
+        if work.of.is_empty() {
+            return alike;
+        }
+        for &assignment in &alike {
             own.doubts.push(t!(
                 "“{name}” counts as “{title}”, because it has the same questions or the same start.",
                 name = one_line(&work.of, 80),
