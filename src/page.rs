@@ -19,6 +19,7 @@ mod watched;
 
 use recraft_lesson::Layout;
 use recraft_scenario::practice::quiz;
+use recraft_session::link::Asks;
 use recraft_session::{Action, LessonStep, Session, Travel};
 use recraft_worker::{Flaw, Request};
 use yew::prelude::*;
@@ -52,7 +53,7 @@ pub struct Page {
     /// What is wrong with the URL or the language. Opening a run removes each notice, so the page says this again afterwards.
     pub address_problem: Option<String>,
     /// The option `ask=…` with which the page was opened. The URL loses it when another activity opens.
-    pub first_ask: Option<String>,
+    pub asks: Option<Asks>,
     pub places: Places,
     pub device: Device,
     /// The options of the lab inside another page.
@@ -84,9 +85,7 @@ impl Page {
             has_opened: false,
             awaits_run: false,
             address_problem: None,
-            first_ask: browser_tab::options(&browser::place())
-                .find(|option| option.starts_with("ask="))
-                .map(str::to_owned),
+            asks: None,
             places,
             device: Device::new(&on),
             embedded,

@@ -36,14 +36,14 @@ impl App {
     pub fn hear_opened_as_homework(&mut self) {
         let url = browser::place();
         let has = |name: &str| options(&url).any(|option| option.starts_with(name));
-        let is_set = (has("ask=") && !has("chapters="))
-            || (self.page.activity().is_teachers_quiz() && !self.course.is_assigned);
+        let is_whole_link = has("ask=") && !has("chapters=");
+        let is_set = is_whole_link || (self.page.activity().is_teachers_quiz() && !self.course.is_assigned);
         if !is_set || self.page.embedded.is_some() {
             return;
         }
         let Some(opened) = Assignment::on_stage(&self.page, &url) else { return };
         // Without `ask=`, the URL knows less than the teacher's link did.
-        let known = self.course.homework.named(&opened.name).filter(|_| !has("ask=") || has("chapters="));
+        let known = if is_whole_link { None } else { self.course.homework.named(&opened.name) };
         self.course.homework.choose(known.cloned().unwrap_or(opened), &self.page);
     }
 
@@ -107,7 +107,7 @@ impl App {
 
     /// Whether the header offers to hand in. Elsewhere, Learn and Search do.
     pub fn offers_hand_in(&self) -> bool {
-        (self.course.homework.active().is_some() || self.hand_in.is_requested()) && self.has_work_on_stage()
+        (self.course.homework.active().is_some() || self.page.asks.is_some()) && self.has_work_on_stage()
     }
 
     /// The dialog has opened. A teacher's own text comes from a link or a file, so a student who works on it in a new tab has chosen it.

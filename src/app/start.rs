@@ -52,6 +52,7 @@ pub fn app(on: &Callback<Msg>) -> App {
     let places = Places::new(start.panels, start.present);
     let mut page = Page::new(session, places, embedded, on.clone());
     page.places.logs = start.logs;
+    page.asks = start.asks;
     page.activities.await_arrival(Arrival::of(&start));
     let panels = Panels::of(&mut page.session, &[]);
     let stored = if page.embedded.is_none() { page.join_tab() } else { None };
@@ -85,7 +86,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         waits_for_library: None,
         you: You::default(),
         editor: Default::default(),
-        hand_in: HandIn::stored(start.asks),
+        hand_in: HandIn::stored(),
         marks: Default::default(),
         teachers: Default::default(),
         lectures: Default::default(),

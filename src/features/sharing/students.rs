@@ -2,6 +2,7 @@
 
 use recraft_i18n::t;
 use recraft_lesson::Part;
+use recraft_session::link::{Asks, parse};
 use yew::prelude::*;
 
 use super::address::OnStage;
@@ -20,10 +21,7 @@ use crate::ui::press::press;
 pub(super) fn make_link(page: &Page, number: u32) {
     let on = page.on.clone();
     let address = browser::address();
-    let query = browser::query();
-    // A link is homework only if it asks for a hand-in.
-    let default = page.name_in_hand_ins().map(|_| page.first_ask.as_deref().unwrap_or("ask=name"));
-    let asks = query.split('&').find(|option| option.starts_with("ask=")).or(default);
+    let asks = option_that_asks(page);
     let made = move |link| on.emit(Msg::Sharing(SharingMsg::ForStudents(number, link)));
     match page.activity().handout(&page.session) {
         Some(Handout::Option(option)) => {
@@ -35,6 +33,16 @@ pub(super) fn make_link(page: &Page, number: u32) {
         }
         None => {}
     }
+}
+
+/// The option `ask=…`, without which a link is no homework. `None` if there is nothing to hand in and the URL does not ask.
+fn option_that_asks(page: &Page) -> Option<String> {
+    let (in_url, _) = parse(&browser::query());
+    if in_url.asks.is_none() && page.name_in_hand_ins().is_none() {
+        return None;
+    }
+    let asks = in_url.asks.or(page.asks).unwrap_or(Asks::Name);
+    Some(format!("ask={}", asks.name()))
 }
 
 /// Whether a quiz is on the stage, or a task without an attempt. The link to the run would then leave out what matters.

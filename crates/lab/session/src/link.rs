@@ -88,6 +88,22 @@ pub enum Asks {
     Mail,
 }
 
+impl Asks {
+    /// What follows `ask=` in a link.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Name => "name",
+            Self::Number => "number",
+            Self::Mail => "mail",
+        }
+    }
+
+    fn named(name: &str) -> Option<Self> {
+        [Self::Name, Self::Number, Self::Mail].into_iter().find(|asks| asks.name() == name)
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
     Light,
@@ -231,17 +247,9 @@ impl Start {
             "layout" if matches!(value, "ring" | "logs") => self.logs = Some(value == "logs"),
             "layout" => return Err(t!("the layout must be ring or logs").to_owned()),
             "ask" => {
-                self.asks = Some(match value {
-                    "name" => Asks::Name,
-                    "number" => Asks::Number,
-                    "mail" => Asks::Mail,
-                    _ => {
-                        return Err(t!(
-                            "a hand-in can ask for a name, a number or an email address (ask=name, ask=number or ask=mail)"
-                        )
-                        .to_owned());
-                    }
-                });
+                self.asks = Some(Asks::named(value).ok_or(t!(
+                    "a hand-in can ask for a name, a number or an email address (ask=name, ask=number or ask=mail)"
+                ))?);
             }
             "present" => self.present = switch(value)?,
             "panels" => self.panels = Some(switch(value)?),

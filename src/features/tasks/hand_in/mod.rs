@@ -60,7 +60,7 @@ pub struct HandIn {
     missing: Option<String>,
     /// What the student did in the run that the code contains.
     done: Vec<String>,
-    /// What the URL of the page asks for.
+    /// What the link of the homework asks for, or else the URL of the page.
     asks: Option<Asks>,
     /// The name of another student who has handed in from this browser.
     earlier_student: Option<String>,
@@ -77,13 +77,13 @@ pub struct HandIn {
 }
 
 impl HandIn {
-    pub fn stored(asks: Option<Asks>) -> Self {
+    pub fn stored() -> Self {
         let student = keep::STUDENT_OF_PLATFORM.text();
         let works = match student.as_deref().and_then(|student| student.split_once('\n')) {
             Some((id, name)) => Works::of_platform(id, name),
             None => Merged::stored(),
         };
-        Self { works, asks, ..Self::default() }
+        Self { works, ..Self::default() }
     }
 
     /// Takes what the user has done in other tabs.
@@ -181,17 +181,8 @@ impl HandIn {
         &self.code
     }
 
-    /// Whether the link of a teacher has asked for a hand-in.
-    pub const fn is_requested(&self) -> bool {
-        self.asks.is_some()
-    }
-
-    fn asks(&self) -> Option<Asks> {
-        self.given().and_then(|given| given.start().asks).or(self.asks)
-    }
-
-    fn needs_id(&self) -> bool {
-        matches!(self.asks(), Some(Asks::Number | Asks::Mail))
+    const fn needs_id(&self) -> bool {
+        matches!(self.asks, Some(Asks::Number | Asks::Mail))
     }
 
     /// What the code has, if there is homework.
@@ -202,9 +193,10 @@ impl HandIn {
     /// Gives the dialog the homework, or else the work `on_stage`. What a lecture has opened is no work.
     pub fn prepare(&mut self, page: &mut Page, due: Option<Due>, on_stage: Option<Assignment>) {
         let is_elsewhere = due.as_ref().is_some_and(|due| !due.assignment.is_on_stage(page));
-        self.other = on_stage.clone().filter(|_| is_elsewhere);
+        self.other = if is_elsewhere { on_stage.clone() } else { None };
         self.gives_other &= self.other.is_some();
         self.due = due;
+        self.asks = self.given().and_then(|given| given.start().asks).or(page.asks);
         self.is_in_lecture = self.due.is_none() && !page.activities.counts();
         self.is_unfinished = false;
         self.missing = None;
@@ -228,7 +220,9 @@ impl HandIn {
             self.chapters = chapters.works().map(|work| (work, open_questions(work, self.works()))).collect();
         } else if let Some(quiz) = Quiz::named(&given.name) {
             self.missing = answer_notes::missing_in_quiz(&self.own[0], quiz.questions as usize);
-        } else if let Some(work) = self.work_on_stage(page).filter(|_| given.is_on_stage(page)) {
+        } else if given.is_on_stage(page)
+            && let Some(work) = self.work_on_stage(page)
+        {
             let session = &page.session;
             self.missing = answer_notes::missing_answers(&work, session);
             self.counts_as_solved = session.attempt_counts_as_solved();

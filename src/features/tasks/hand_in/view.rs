@@ -162,7 +162,7 @@ fn contents(state: &HandIn, on: &Callback<Msg>) -> Element {
 }
 
 fn id_field(state: &HandIn, on: &Callback<Msg>) -> Option<Element> {
-    let (name, kind) = match state.asks()? {
+    let (name, kind) = match state.asks? {
         Asks::Name => return None,
         Asks::Number => (t!("Your student number"), "text"),
         Asks::Mail => (t!("Your email address"), "email"),
