@@ -294,6 +294,20 @@ fn time_runs_to_the_right_in_right_to_left_languages() {
 }
 
 #[test]
+fn a_button_that_copies_grows_with_its_words() {
+    in_each_browser(|page| {
+        page.open("lang=es&lesson=stop-a-cluster&ask=name")?;
+        page.find("#header-hand-in")?.click()?;
+        page.find("#hand-in-name")?.fill("Ada")?;
+        let overflow: u32 = page
+            .find("#copy-hand-in-code")?
+            .script("return element.scrollWidth - element.clientWidth;", &serde_json::Value::Null)?;
+        assert_eq!(overflow, 0);
+        Ok(())
+    });
+}
+
+#[test]
 fn a_lesson_can_be_shown_in_spanish() {
     in_each_browser(|page| {
         page.open("lang=es&lesson=01-what-consensus-is-for")?;
