@@ -28,8 +28,10 @@ const links = /** @type {HTMLAnchorElement[]} */ ([...document.querySelectorAll(
 /** @type {Reached[]} */
 let reached = links.map(() => ({ done: false, score: 0, place: "", marks: "" }));
 
+/** The percentage of these marks that are right. @param {string} marks */
+const shareOf = (marks) => (marks ? (100 * marks.replace(/[^r]/g, "").length) / marks.length : 0);
 /** The score that these marks give. @param {string} marks */
-const scoreOf = (marks) => (marks ? Math.round((100 * marks.replace(/[^r]/g, "").length) / marks.length) : 0);
+const scoreOf = (marks) => Math.round(shareOf(marks));
 
 // SCORM 1.2 has 4,096 characters for this. So each lesson has a few: `100e` is finished with all points, and `p3rwo` is at its third
 // step, with one right and one wrong answer. The score is left out if the marks give it.
@@ -71,8 +73,11 @@ const readNames = (text) => {
   });
 };
 
+/** The score before it was rounded, unless an earlier module has stored it without marks. @param {Reached} one */
+const exactScore = ({ score, marks }) => (score === scoreOf(marks) ? shareOf(marks) : score);
+
 const percent = () => {
-  if (!document.querySelector("[data-weighted]")) return Math.round(reached.reduce((sum, { score }) => sum + score, 0) / links.length);
+  if (!document.querySelector("[data-weighted]")) return Math.round(reached.reduce((sum, one) => sum + exactScore(one), 0) / links.length);
   let won = 0;
   let possible = 0;
   links.forEach((link, place) => {

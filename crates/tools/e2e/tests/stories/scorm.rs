@@ -71,11 +71,11 @@ fn a_learning_platform_gets_the_score_and_the_completion() {
         })?;
         assert_eq!(value(page, "cmi.core.lesson_status")?, "incomplete");
         assert_eq!(value(page, "cmi.core.score.raw")?, "0");
-        // Reading a whole lesson takes minutes, so this says what the lab says at its end. Half of the answers are right, and
-        // skipped questions give no points.
+        // Reading a whole lesson takes minutes, so this says what the lab says at its end. Skipped questions give no points. The
+        // first score is half of two thirds. It would be 34 if the lesson's score were rounded, too.
         for (name, answers, score, status) in [
-            ("01-what-consensus-is-for", json!([true, true, true]), "50", "incomplete"),
-            ("02-leader-election", json!([true, false, true, null]), "75", "completed"),
+            ("01-what-consensus-is-for", json!([true, true, false]), "33", "incomplete"),
+            ("02-leader-election", json!([true, false, true, null]), "58", "completed"),
         ] {
             let detail =
                 json!({ "kind": "lesson", "name": name, "title": "", "completed": true, "answers": answers });
@@ -90,7 +90,7 @@ fn a_learning_platform_gets_the_score_and_the_completion() {
             page.wait_until("the score", || Ok(value(page, "cmi.core.score.raw")? == score))?;
             assert_eq!(value(page, "cmi.core.lesson_status")?, status);
         }
-        assert_eq!(stored_marks(page)?, "errr,erwro");
+        assert_eq!(stored_marks(page)?, "errw,erwro");
         Ok(())
     });
 }
