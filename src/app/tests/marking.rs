@@ -111,8 +111,16 @@ fn different_answers_give_no_points_until_the_teacher_says_which_came_first() {
 #[test]
 fn the_title_of_a_lesson_of_the_lab_does_not_select_its_answers() {
     let copy = Work { of: "Electing a leader".into(), answers: vec![Answer::choice(0)], ..Work::default() };
+    let original = Work { of: "02-leader-election".into(), ..copy.clone() };
+    let both = marks(&[&code("Ada", vec![copy.clone()], 0), &code("Ben", vec![original], 0)]);
+    assert!(both.text("marks-question").contains("a copy of “Electing a leader” (1 student)"));
+    assert!(
+        both.text("marks").contains("What counts“Electing a leader” (2 students)"),
+        "{}",
+        both.text("marks")
+    );
     let teacher = marks(&[&code("Ada", vec![copy], 0)]);
-    assert!(teacher.text("marks-question").contains("add its file") && !teacher.has("marks-csv"));
+    assert!(teacher.text("marks-question").contains("add your file") && !teacher.has("marks-csv"));
 }
 
 #[test]

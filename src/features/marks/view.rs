@@ -1,6 +1,7 @@
 //! The dialog in which a teacher chooses the hand-ins and the class list, and gets the table of marks.
 
-use recraft_grading::{counting, tally};
+use recraft_grading::counting::{self, HandedIn};
+use recraft_grading::tally;
 use recraft_i18n::punctuation::with_colon;
 use recraft_i18n::t;
 use recraft_worker::{Gradebook, Marked, Piece, Share, Tally};
@@ -116,6 +117,10 @@ fn points_field(state: &Marks, on: &Callback<Msg>) -> Element {
 fn question(state: &Marks) -> Element {
     let mut unknown = state.works.clone();
     unknown.retain(|work| !state.assignments.iter().any(|one| one.is_surely(&work.name)));
+    let has_title_of_lab = |work: &HandedIn| {
+        state.assignments.iter().any(|one| one.source == Source::Lab && one.title == work.name)
+    };
+    let (copies, unknown): (Vec<_>, Vec<_>) = unknown.into_iter().partition(has_title_of_lab);
     let mut note = div("note warn stack").id("marks-question").role("alert");
     if state.works.is_empty() {
         return note.child(t!(
@@ -125,6 +130,12 @@ fn question(state: &Marks) -> Element {
     note = note.child(p("").child(t!(
         "What did you ask your class to hand in? Everything that you choose counts for every student."
     )));
+    if !copies.is_empty() {
+        note = note.child(p("").child(t!(
+            "Your link contained a copy of {works}. If you changed its text, add your file. Otherwise, tick it below.",
+            works = counting::listed(&copies)
+        )));
+    }
     if !unknown.is_empty() {
         note = note.child(p("").child(t!(
             "The lab does not know {works}. If this is your own task, open it or add its file.",
@@ -138,8 +149,12 @@ fn what_counts(state: &Marks, on: &Callback<Msg>) -> Element {
     let mut row =
         div("row").role("group").label(t!("What counts")).child(el("strong").child(t!("What counts")));
     for (place, one) in state.assignments.iter().enumerate() {
-        let work = state.works.iter().find(|work| one.is_called(&work.name));
-        let words = work.map_or_else(|| one.title.clone(), |work| work.label(&one.title));
+        let works: Vec<&HandedIn> = state.works.iter().filter(|work| one.is_called(&work.name)).collect();
+        let words = if works.is_empty() {
+            one.title.clone()
+        } else {
+            counting::label(&one.title, works.iter().map(|work| work.students).sum())
+        };
         let words = match one.source {
             Source::Lab => words,
             Source::File => with_colon(&one.name, words),

@@ -102,6 +102,9 @@ pub(crate) fn run(options: &Options) -> Result<Verdict, String> {
         return Err(no_task(&marks));
     }
     let worth = Worth { task: options.task_points, answer: options.answer_points };
+    if options.gradebook && worth.possible_in_class(&course, &marks) == Points::ZERO {
+        return Err("nothing in this homework is worth a point, so every student would get 0. Check `--task-points` and `--answer-points`".into());
+    }
     let is_submission = options.gradescope || (options.json && places == [Path::new(SUBMISSION)]);
     let mut remarks: Vec<String> = class.iter().filter_map(ClassList::remark).collect();
     print(&if is_submission {
@@ -205,13 +208,20 @@ fn class_list(readings: &[Reading], found: &[Found]) -> Result<ClassList, String
     ClassList::read(&likely.text).map_err(|why| format!("the class list cannot be read: {why}"))
 }
 
+/// A lesson or a task that the command has named.
+struct CountedText {
+    title: String,
+    text: String,
+    /// Whether it is the teacher's own. Those of the lab can share a title, because hand-ins have their names.
+    is_file: bool,
+}
+
 /// Separates the tasks and lessons from the places of the hand-ins. A scenario without a task and without questions can
 /// be a run that a student saved.
 fn course(paths: &[PathBuf]) -> Result<(Course, Vec<PathBuf>), String> {
     let mut course = Course::new();
     let mut places = Vec::new();
-    // The title and the text of each lesson or task so far, and whether it is from a file.
-    let mut texts = Vec::<(String, String, bool)>::new();
+    let mut texts = Vec::<CountedText>::new();
     for path in paths {
         if let Some(quiz) = library::quiz(path)? {
             if course.iter().all(|known| known.name != quiz.name) {
@@ -242,19 +252,21 @@ fn course(paths: &[PathBuf]) -> Result<(Course, Vec<PathBuf>), String> {
         let name = library::full_name(path).unwrap_or(&file);
         match Assignment::new(name, &scenario).map_err(|why| format!("{}: {why}", path.display()))? {
             // A folder of hand-ins can have a copy of the teacher's file, and two sets of chapters can overlap.
-            Some(_) if texts.iter().any(|(_, text, _)| *text == scenario.text) => {}
+            Some(_) if texts.iter().any(|known| known.text == scenario.text) => {}
             Some(assignment) => {
                 let is_file = path.is_file();
-                if texts.iter().any(|(title, _, is_other_file)| {
-                    *title == assignment.title && (is_file || *is_other_file)
-                }) {
+                if texts.iter().any(|known| known.title == assignment.title && (is_file || known.is_file)) {
                     return Err(format!(
                         "{}: two different texts have the title “{}”, and hand-ins name only the title. Mark with one at a time",
                         path.display(),
                         assignment.title
                     ));
                 }
-                texts.push((assignment.title.clone(), scenario.text.clone(), is_file));
+                texts.push(CountedText {
+                    title: assignment.title.clone(),
+                    text: scenario.text.clone(),
+                    is_file,
+                });
                 course.push(assignment.with_earlier_texts(&library::earlier_texts(name, &scenario)));
             }
             None => places.push(path.clone()),

@@ -27,17 +27,10 @@ pub struct HandedIn {
 
 codec_of_record!(HandedIn { name, students });
 
-impl HandedIn {
-    /// A title for it, with the number of students.
-    #[must_use]
-    pub fn label(&self, title: &str) -> String {
-        tn!(
-            self.students,
-            "“{title}” ({count} student)",
-            "“{title}” ({count} students)",
-            title = one_line(title, 80)
-        )
-    }
+/// The title of a work, with the number of students who have handed it in.
+#[must_use]
+pub fn label(title: &str, students: usize) -> String {
+    tn!(students, "“{title}” ({count} student)", "“{title}” ({count} students)", title = one_line(title, 80))
 }
 
 /// What the teacher's link has asked for: one work, or chapters. A hand-in lists all of these, also those that its student has
@@ -84,7 +77,7 @@ pub fn listed(works: &[HandedIn]) -> String {
 
 fn listed_as<'a>(works: &'a [HandedIn], title: impl Fn(&'a String) -> &'a String) -> String {
     let mut labels: Vec<String> =
-        works.iter().take(SHOWN_MAX).map(|work| work.label(title(&work.name))).collect();
+        works.iter().take(SHOWN_MAX).map(|work| label(title(&work.name), work.students)).collect();
     if works.len() > SHOWN_MAX {
         labels.push("…".into());
     }
@@ -119,7 +112,12 @@ pub fn warnings(course: &Course, marks: &ClassMarks) -> Vec<String> {
     let mut warnings = Vec::new();
     let all = marks.students.iter().filter(|student| !student.hand_ins.is_empty()).count();
     for (one, work) in course.iter().zip(counted(course, marks)) {
-        if work.students < all && 2 * work.students <= all {
+        if work.students == 0 && all > 0 {
+            warnings.push(t!(
+                "“{title}” counts for every student, but no hand-in contains it.",
+                title = one_line(&one.title, 80)
+            ));
+        } else if work.students < all && 2 * work.students <= all {
             warnings.push(t!(
                 "“{title}” counts for every student, but it is in only {count} of {all} hand-ins.",
                 title = one_line(&one.title, 80),

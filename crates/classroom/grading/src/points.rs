@@ -115,7 +115,8 @@ impl Worth {
     }
 
     /// The same in the edition in which most students worked.
-    pub(crate) fn possible_in_class(self, course: &Course, marks: &ClassMarks) -> Points {
+    #[must_use]
+    pub fn possible_in_class(self, course: &Course, marks: &ClassMarks) -> Points {
         course.iter().enumerate().map(|(place, one)| self.of(one, one.questions(marks.edition(place)))).sum()
     }
 

@@ -299,6 +299,22 @@ fn extra_work_of_one_student_does_not_count_and_the_program_says_so() {
 }
 
 #[test]
+fn work_that_no_student_has_handed_in_gets_a_warning() {
+    let files = [("a.txt", &*solved("Ada Quill", ""))];
+    let said = err(&grade("class-nobody", &files, b"", &["leader-election"]));
+    assert_eq!(said.matches("counts for every student, but no hand-in contains it.").count(), 1, "{said}");
+}
+
+#[test]
+fn homework_without_points_fills_no_gradebook_with_zeros() {
+    let files = [("a.txt", &*solved("Ada Quill", ""))];
+    let output = grade("class-zero", &files, CLASS.as_bytes(), &["--gradebook", "--task-points", "0"]);
+    assert!(out(&output).is_empty() && err(&output).contains("every student would get 0"));
+    let output = grade("class-zero", &files, CLASS.as_bytes(), &["--gradebook", "--answer-points", "0"]);
+    assert_eq!(with_point(&output), ["Ada"]);
+}
+
+#[test]
 fn a_scale_gets_its_words_from_the_thresholds_of_the_teacher() {
     let failed = code("Ida Yew", vec![work("stop-a-cluster", "crash n1")]);
     let files = [("a.txt", &*solved("Ada Quill", "")), ("b.txt", &*failed)];
