@@ -401,8 +401,11 @@ fn a_task_tells_that_it_has_begun_before_any_attempt() {
     let mut lab = Lab::new(Setting::Page);
     lab.open(lab.of_course(TASK));
     assert_eq!(lab.events(), [Event::Opened, Event::TaskBegun]);
-    (1..=3).for_each(|node| lab.act(crash(node)));
+    (1..=2).for_each(|node| lab.act(crash(node)));
     assert_eq!(lab.events(), [Event::Changed]);
+    // From here on, marks count the attempt.
+    lab.act(crash(3));
+    assert_eq!(lab.events(), [Event::Solved, Event::Changed]);
     lab.act(Action::TogglePlay);
     assert!(lab.events().contains(&Event::Solved));
 }
@@ -581,14 +584,14 @@ fn an_attempt_of_an_earlier_edition_goes_on_and_its_solution_can_be_watched() {
         lab
     };
     let mut earlier = begin(Edition::RECOVERY);
-    (1..=4).for_each(|node| earlier.act(crash(node)));
+    (1..=2).for_each(|node| earlier.act(crash(node)));
     let mut lab = begin(Edition::LATEST);
     assert_ne!(lab.session.task_begins(), earlier.session.task_begins());
     lab.session.continue_attempt(earlier.session.attempt().unwrap());
     assert_eq!(lab.seen().hash, earlier.seen().hash);
     lab.reload();
     assert_eq!(lab.session.task(), earlier.session.task());
-    lab.act(crash(5));
+    (3..=5).for_each(|node| lab.act(crash(node)));
     lab.act(Action::TogglePlay);
     assert!(lab.session.task().unwrap().has_solution);
     let solution = lab.session.attempt().unwrap();

@@ -81,8 +81,8 @@ impl Standing {
             kind: "task",
             name: activity.name_in_course().unwrap_or_default().into(),
             title: title.into(),
-            completed: card.has_solution,
-            score: f64::from(u8::from(card.has_solution)),
+            completed: card.counts_as_solved,
+            score: f64::from(u8::from(card.counts_as_solved)),
             answers: Vec::new(),
         }
     }

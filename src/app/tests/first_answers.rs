@@ -1,17 +1,18 @@
 //! Whatever a student does between the answers and the hand-in, the marks are those of the first answers to the homework.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use recraft_grading::{Assignment, Class, Course, Found, Host, Points, Worth, grade};
 use recraft_scenario::library::Entry;
 use recraft_scenario::practice::quiz::Quiz;
-use recraft_session::{Action, LessonStep, ReaderState};
+use recraft_session::{Action, LessonStep, ReaderState, TaskStep, Travel};
 use recraft_share::hand_in::read;
 use recraft_sim::rng::Rng;
 use recraft_soak as soak;
 
 use super::homework::{answer, code, marks};
 use super::lab::Lab;
+use super::tasks::solution_of;
 use crate::browser::Value;
 use crate::browser::simulated::BROWSER;
 use crate::msg::{Chapter, Dialog, LessonsMsg, Msg};
@@ -141,6 +142,46 @@ fn told_to_platform(name: &str) -> usize {
         fields.contains(&("name", Value::text(name))).then_some(count)
     };
     BROWSER.with_borrow(|browser| browser.results.iter().rev().find_map(right)).unwrap_or(0)
+}
+
+/// Whether the script of a SCORM module has heard that this task is solved. It keeps the point from then on.
+fn is_solved_on_platform(name: &str) -> bool {
+    let is_solved = |result: &Value| {
+        let Value::Record(fields) = result else { return false };
+        fields.contains(&("name", Value::text(name))) && fields.contains(&("completed", Value::Flag(true)))
+    };
+    BROWSER.with_borrow(|browser| browser.results.iter().any(is_solved))
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_task_earns_its_point_on_a_platform_exactly_if_it_does_in_a_hand_in() {
+    const TASKS: [&str; 3] = ["stop-a-cluster", "write-the-vote-rule", "split-without-a-pause"];
+    let mut outcomes = BTreeSet::new();
+    for seed in (0..soak::size(18, 180)).map(|nth| soak::seed(1).wrapping_add(nth)) {
+        let name = TASKS[seed as usize % TASKS.len()];
+        let link = format!("?lesson={name}&ask=name");
+        let solution = solution_of(name);
+        let mut chance = Rng::new(seed);
+        let mut lab = Lab::open(&link);
+        for tab in 1..=8 {
+            let done = lab.session().task().unwrap().actions.len();
+            match chance.below(9) {
+                0 => lab.send(Msg::Act(Action::Task(TaskStep::Again))),
+                1 => lab.send(Msg::Act(Action::Travel(Travel::Undo))),
+                2 => lab.run("reload"),
+                3 => lab = Lab::in_tab(tab, &link),
+                4 => lab.wait(),
+                _ if done < solution.len() => lab.send(Msg::Act(Action::Do(solution[done].clone()))),
+                _ => {}
+            }
+        }
+        lab.open_dialog(Dialog::HandIn);
+        let is_solved = on_command_line(&[name], &code(&mut lab, "Ada")) == Some(Points::whole(1));
+        assert_eq!(is_solved_on_platform(name), is_solved, "{name}, seed {seed}");
+        outcomes.insert(is_solved);
+    }
+    assert_eq!(outcomes.len(), 2);
 }
 
 #[test]

@@ -195,6 +195,51 @@ fn an_attempt_counts_as_solved_if_marking_plays_it_to_its_goal() {
     play(&mut session, 1_000_000);
     assert!(!card(&session).has_solution);
     assert_eq!(session.attempt_counts_as_solved(), Some(true));
+    session.act(Action::Task(TaskStep::Again));
+    assert!(card(&session).counts_as_solved && !card(&session).has_solution);
+    let mut later = begin();
+    later.restore_solution(session.attempt().expect("an attempt"));
+    assert!(card(&later).has_solution);
+}
+
+#[test]
+fn a_hand_in_that_ends_just_before_the_goal_is_shown_as_a_solution() {
+    let mut session = begin();
+    solve(&mut session);
+    let solved = session.attempt().expect("a solution");
+    let mut early = solved.clone();
+    early.end.at_us -= 1_000_000;
+    let mut teacher = begin();
+    teacher.show_attempt(early);
+    assert!(card(&teacher).shows_replay && teacher.attempt() == Some(solved));
+}
+
+/// The commands of the author's solution for a task of the course.
+pub(super) fn solution_of(name: &str) -> Vec<Command> {
+    let entry = Entry::all().into_iter().find(|entry| entry.name() == name).unwrap();
+    let begins = Judge::new(entry.scenario()).unwrap().begins();
+    let (solved, _) = recraft_scenario::task::solve(entry.scenario()).unwrap().unwrap();
+    solved.run.commands.into_iter().skip(begins.given).map(|timed| timed.command).collect()
+}
+
+#[test]
+fn time_runs_after_a_right_rule_and_waits_after_a_wrong_one() {
+    for name in ["write-the-vote-rule", "write-the-commit-rule", "write-the-repair-rule"] {
+        let mut lab = Lab::open(&format!("?lesson={name}"));
+        let begins_us = lab.session().world().now_us();
+        let text = "function vote(me, candidate) { return true; }".into();
+        lab.send(Msg::Act(Action::Do(Command::SetRules { text })));
+        lab.wait();
+        assert_eq!(lab.session().world().now_us(), begins_us, "{name}");
+        lab.send(Msg::Act(Action::Task(TaskStep::Again)));
+        for command in solution_of(name) {
+            lab.send(Msg::Act(Action::Do(command)));
+        }
+        // With reduced motion, time does not start by itself.
+        assert!(card(lab.session()).counts_as_solved, "{name}");
+        lab.wait();
+        assert!(card(lab.session()).is_solved, "{name}: {:?}", card(lab.session()));
+    }
 }
 
 #[test]
@@ -283,11 +328,8 @@ fn after_a_pause_a_task_with_forms_stops_at_the_same_place() {
 fn in_a_task_with_forms_time_stops_where_the_next_action_is_due() {
     for name in ["split-without-a-pause", "leave-a-cluster-waiting"] {
         let mut lab = Lab::open(&format!("?lesson={name}"));
-        let entry = Entry::all().into_iter().find(|entry| entry.name() == name).unwrap();
-        let (solved, _) = recraft_scenario::task::solve(entry.scenario()).unwrap().unwrap();
-        let given = lab.session().task_begins().unwrap().given;
-        for timed in &solved.run.commands[given..] {
-            lab.send(Msg::Act(Action::Do(timed.command.clone())));
+        for command in solution_of(name) {
+            lab.send(Msg::Act(Action::Do(command)));
             lab.wait();
         }
         assert!(card(lab.session()).is_solved, "{name}: {:?}", card(lab.session()));

@@ -44,7 +44,7 @@ impl Course {
         if let Some(task) = &task
             && page.activity().asker() != Some(Asker::Author)
         {
-            self.note(usize::from(task.has_solution), 1, page);
+            self.note(usize::from(task.counts_as_solved), 1, page);
         }
         if let Some(card) = &card {
             self.note_win(card, page);

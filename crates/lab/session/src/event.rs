@@ -22,7 +22,7 @@ pub enum Event {
     TaskBegun,
     /// The run has other commands before the present moment, or stands still at another moment.
     Changed,
-    /// The task has a new solution.
+    /// The task has a new solution. Its goal can still lie a moment ahead.
     Solved,
     /// The user has closed the captions or the task. Their run stays on the stage.
     Closed,
@@ -52,6 +52,7 @@ impl Session {
         let stands = !self.playback.is_moving();
         let position = Some((self.history.branch().id(), now.given, stands.then_some(now.at_us)));
         if std::mem::replace(&mut self.outbox.position, position) != position {
+            self.foresee_solution();
             self.outbox.push(Event::Changed);
         }
     }

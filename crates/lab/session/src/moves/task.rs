@@ -123,9 +123,16 @@ impl Session {
         !is_rule && !self.is_task_by_hand() && self.can_act_in_task()
     }
 
+    /// Whether the reader has just written a rule with which the run reaches its goals.
+    fn has_winning_rule(&self) -> bool {
+        let is_rule = |last: &TimedCommand| ActionKind::of(&last.command) == ActionKind::Rules;
+        self.latest_action_in_task().is_some_and(is_rule)
+            && self.outlook_of_task().is_some_and(|outlook| outlook.ending == Ending::Won)
+    }
+
     /// Lets time start soon after a command from a form, as it does after a press. `given` is the number of commands before it.
     pub(crate) fn follow_form_in_task(&mut self, given: usize) {
-        if !self.has_acted_by_form() || self.history.moment().given <= given {
+        if self.history.moment().given <= given || !(self.has_acted_by_form() || self.has_winning_rule()) {
             return;
         }
         if self.playback.glides_to().is_some() {

@@ -34,6 +34,8 @@ pub struct TaskCard {
     pub is_solved: bool,
     /// Whether the user has solved the task, here or in another attempt.
     pub has_solution: bool,
+    /// Whether marks give the point. They do so a moment before the user sees the goal.
+    pub counts_as_solved: bool,
     pub shows_replay: bool,
     /// Whether the moment is before the start of the task.
     pub is_early: bool,
@@ -108,6 +110,7 @@ impl Session {
             hint: player.progress.hints.checked_sub(1),
             is_solved: verdict.is_solved(),
             has_solution: player.progress.solution.is_some(),
+            counts_as_solved: player.counted_solution().is_some(),
             shows_replay: self.shows_replay(),
             is_early: now < begins,
         })

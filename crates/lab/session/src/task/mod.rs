@@ -4,6 +4,9 @@
 //! branch is another attempt. When the last goal is reached, the run stops, and the attempt is kept. [`replay`] shows it
 //! again, and [`card`] is what the page says about the task.
 //!
+//! Marking plays a run for [`GRACE_US`] beyond its end. So the session looks as far ahead, and keeps a solution that it finds
+//! there. Otherwise, the same actions would earn a point in a hand-in and none on a learning platform.
+//!
 //! A command that the task does not allow never becomes a part of the run, wherever the user gives it: every
 //! command of the user goes through [`Session::give`], which asks [`Session::task_refuses`] first.
 
@@ -31,6 +34,8 @@ pub struct TaskPlayer {
     /// The moment of the verdict, and its branch.
     pub(super) judged: Option<(BranchId, Moment)>,
     pub(super) progress: TaskProgress,
+    /// A solution whose goal the user has not seen yet, because it lies just ahead.
+    foreseen: Option<Solution>,
 }
 
 /// What the user has done in a task, besides the run.
@@ -51,9 +56,30 @@ pub struct Solution {
     pub end: Moment,
 }
 
+impl Solution {
+    /// The part of a run that leads to the last goal. `None` unless the `verdict` says that the run solves the task.
+    fn within(mut run: Run, verdict: &Verdict, judge: &Judge) -> Option<Self> {
+        let end =
+            Moment { at_us: verdict.solved_us()?, given: judge.begins().given + verdict.actions as usize };
+        run.commands.truncate(end.given);
+        Some(Self { run, end })
+    }
+}
+
 impl TaskPlayer {
     pub fn new(judge: Judge) -> Self {
-        Self { judge, verdict: Verdict::default(), judged: None, progress: TaskProgress::default() }
+        Self {
+            judge,
+            verdict: Verdict::default(),
+            judged: None,
+            progress: TaskProgress::default(),
+            foreseen: None,
+        }
+    }
+
+    /// The solution that earns the point, whether or not the user has seen its end.
+    fn counted_solution(&self) -> Option<&Solution> {
+        self.progress.solution.as_ref().or(self.foreseen.as_ref())
     }
 
     /// An attempt from an earlier visit can have another edition of the protocol, and so another start.
@@ -106,7 +132,7 @@ impl Session {
     /// The latest solution of the user for the task on the stage. Without one, it is the present attempt.
     pub fn attempt(&self) -> Option<Solution> {
         let task = self.task.as_ref()?;
-        task.progress.solution.clone().or_else(|| {
+        task.counted_solution().cloned().or_else(|| {
             let mut run = self.history.run();
             let end = self.history.moment().max(task.judge.begins());
             run.commands.truncate(end.given);
@@ -117,11 +143,30 @@ impl Session {
     /// Whether a teacher's marks count this [attempt](Self::attempt) as a solution. `None` if there is no task.
     pub fn attempt_counts_as_solved(&self) -> Option<bool> {
         let task = self.task.as_ref()?;
-        if task.progress.solution.is_some() {
-            return Some(true);
+        Some(task.counted_solution().is_some() || self.solution_ahead().is_some())
+    }
+
+    /// The solution that the present attempt becomes if it goes on for [`GRACE_US`] without further commands.
+    fn solution_ahead(&self) -> Option<Solution> {
+        let judge = &self.task.as_ref()?.judge;
+        if self.history.moment() < judge.begins() {
+            return None;
         }
-        let Solution { run, end } = self.attempt()?;
-        Some(task.judge.judge(&run, Moment { at_us: end.at_us + GRACE_US, ..end }).is_solved())
+        let mut history = self.history.clone();
+        history.leave_out().ok()?;
+        history.play_to(self.world().now_us() + GRACE_US);
+        Solution::within(history.run(), &judge.verdict(&history), judge)
+    }
+
+    /// Keeps the present attempt if it is the first one that marks count as a solution.
+    pub(super) fn foresee_solution(&mut self) {
+        if self.task.as_ref().is_none_or(|task| task.counted_solution().is_some()) {
+            return;
+        }
+        if let (Some(solution), Some(task)) = (self.solution_ahead(), &mut self.task) {
+            task.foreseen = Some(solution);
+            self.outbox.push(Event::Solved);
+        }
     }
 
     /// Shows an attempt at the task on the stage: a solution as a replay, and any other run at its end.
@@ -136,12 +181,17 @@ impl Session {
         self.catch_up_with_cursor();
     }
 
-    /// Takes a solution from an earlier visit, if it still solves the task.
+    /// Takes an attempt from an earlier visit, if marks count it as a solution of the task.
     pub fn restore_solution(&mut self, Solution { run, end }: Solution) {
-        if let Some(task) = self.task.as_mut().filter(|task| task.progress.solution.is_none())
-            && task.judge.judge(&run, end).is_solved()
-        {
-            task.progress.solution = Some(Solution { run, end });
+        let Some(task) = &mut self.task else { return };
+        if task.progress.solution.is_some() {
+            return;
+        }
+        let of_edition = task.judge.of_other_edition(run.setup.edition);
+        let judge = of_edition.as_ref().unwrap_or(&task.judge);
+        let verdict = judge.judge(&run, Moment { at_us: end.at_us + GRACE_US, ..end });
+        if let Some(solution) = Solution::within(run, &verdict, judge) {
+            task.progress.solution = Some(solution);
             self.outbox.push(Event::Solved);
         }
     }
@@ -173,14 +223,12 @@ impl Session {
         }
         let verdict = task.judge.verdict(&self.history);
         let was_solved = std::mem::replace(&mut task.verdict, verdict).is_solved();
-        if was_solved {
+        if was_solved || !task.verdict.is_solved() {
             return;
         }
-        let Some(at_us) = task.verdict.solved_us() else { return };
-        let end = Moment { at_us, given: begins.given + task.verdict.actions as usize };
-        let mut run = self.history.run();
-        run.commands.truncate(end.given);
-        task.progress.solution = Some(Solution { run, end });
+        let Some(solution) = Solution::within(self.history.run(), &task.verdict, &task.judge) else { return };
+        let end = solution.end;
+        task.progress.solution = Some(solution);
         self.outbox.push(Event::Solved);
         if self.playback.is_moving() {
             self.playback.pause();
