@@ -212,6 +212,7 @@ impl App {
             is_changed: page.session.world().changed_rules().is_some(),
             is_task: page.session.asked_rule().is_some(),
             is_on_page: page.is_rulebook(),
+            is_beside_task: page.task_behind_counterexample().is_some(),
             has_own: page.activities.own_run().is_some() && !page.is_rulebook(),
             on: page.on.clone(),
         };

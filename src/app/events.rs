@@ -59,6 +59,9 @@ impl App {
             self.rulebook.hear_opened(page);
             self.hear_opened_in_lecture();
         }
+        if matches!(event, Event::Opened | Event::TaskBegun) {
+            self.rules.follow_task(&mut self.page);
+        }
         let counts = self.counts();
         let page = &mut self.page;
         if matches!(event, Event::BeatReached | Event::Changed) {

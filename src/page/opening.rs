@@ -181,6 +181,12 @@ impl Page {
         }
     }
 
+    /// If the run on the stage breaks a rule that the reader has written for a task: the number of that task's visit.
+    pub fn task_behind_counterexample(&self) -> Option<u32> {
+        self.session.origin.attempted_rule?;
+        Some(self.activities.latest_task()?.visit.number)
+    }
+
     /// Brings the visit with this number back.
     pub fn go_back(&mut self, number: u32) {
         let shelves = Shelves {

@@ -397,6 +397,38 @@ fn the_run_that_breaks_an_attempt_at_a_task_hides_the_lines_too() {
     assert!(lab.session().task().is_some());
 }
 
+#[test]
+fn the_editor_of_a_task_has_the_asked_rule_without_its_solution() {
+    for (task, rule) in [("write-the-vote-rule", Rule::Vote), ("write-the-commit-rule", Rule::Commits)] {
+        let lab = Lab::open(&format!("?lesson={task}"));
+        let editor = &lab.app.rules.rules;
+        assert!(editor.rule == rule && editor.is_changed(), "{task}: {}", editor.text.as_str());
+    }
+}
+
+#[test]
+fn a_rule_that_is_corrected_beside_its_counterexample_solves_the_task() {
+    const TASK: &str = "write-the-commit-rule";
+    let Some(Command::SetRules { text: right }) = super::tasks::solution_of(TASK).pop() else {
+        panic!("no rule")
+    };
+    let mut lab = Lab::open(&format!("?lesson={TASK}"));
+    lab.run("#task-rule");
+    for wrong in ["true", "entry.index > 0"] {
+        lab.fill("rule-code", &format!("function commits(me, entry) {{ return {wrong}; }}"));
+        lab.run("#rule-check");
+        lab.wait();
+        assert!(lab.session().task().is_some_and(|task| !task.counts_as_solved));
+        lab.run("#rule-show");
+        assert!(lab.session().task().is_none() && !lab.has("rule-use"));
+    }
+    lab.run("reload");
+    lab.fill("rule-code", &right);
+    lab.run("#rule-check");
+    lab.wait();
+    assert!(lab.session().task().is_some_and(|task| task.is_solved), "{}", lab.page_text());
+}
+
 /// Selects the first RequestVote of a run of three nodes with this code.
 fn with_request_for_vote(code: &str) -> Lab {
     let mut lab = Lab::open("?preset=three&seed=1");

@@ -90,10 +90,8 @@ fn way_to_rules(mistakes: Mistakes, page: &Page) -> Option<Element> {
         };
         return Some(way(t!("Break a rule…"), opens));
     }
-    if session.origin.attempted_rule.is_some()
-        && let Some(task) = page.activities.latest_task()
-    {
-        return Some(way(t!("Back to the task"), Msg::GoBack(task.visit.number)));
+    if let Some(task) = page.task_behind_counterexample() {
+        return Some(way(t!("Back to the task"), Msg::GoBack(task)));
     }
     if let Some(rule) = session.asked_rule() {
         return Some(way(t!("See the rule"), Msg::Rules(RulesMsg::Open(rule))));

@@ -30,12 +30,14 @@ use view::{CHANGE, CODE};
 pub struct RuleEditor {
     pub rules: Rc<Rules>,
     job: Option<Job>,
+    /// Whether a task is on its way back to the stage, and must get the text when it arrives.
+    awaits_task: bool,
 }
 
 impl RuleEditor {
     /// The view can be opened without a message, and must not show another text than the stored one then.
     pub fn stored() -> Self {
-        Self { rules: Rc::new(Rules::of(Rule::Vote)), job: None }
+        Self { rules: Rc::new(Rules::of(Rule::Vote)), job: None, awaits_task: false }
     }
 
     pub fn update(&mut self, msg: RulesMsg, page: &mut Page) {
@@ -83,6 +85,9 @@ impl RuleEditor {
                 // In a task, the run on the stage is judged, too.
                 if is_task(&self.rules, page) {
                     self.decide_here(page);
+                } else if let Some(task) = page.task_behind_counterexample() {
+                    self.awaits_task = true;
+                    page.on.emit(Msg::GoBack(task));
                 }
                 let job = Request::SearchJob(self.rules.search_job());
                 Rc::make_mut(&mut self.rules).checked = Checked::Runs(0);
@@ -106,8 +111,32 @@ impl RuleEditor {
         }
     }
 
-    /// Opens a rule. What the reader has written for it is still there.
+    /// Call this when an activity has opened, or a task has begun.
+    pub fn follow_task(&mut self, page: &mut Page) {
+        // A rule that was checked beside its counterexample belongs to the task. Otherwise, a right rule would earn no point.
+        if std::mem::take(&mut self.awaits_task) && is_task(&self.rules, page) {
+            self.decide_here(page);
+        }
+        // The tab Rules shows the editor without a message. It must have neither another rule nor the solution then.
+        if let Some(asked) = page.session.asked_rule()
+            && (asked != self.rules.rule || !self.rules.is_changed())
+        {
+            self.load(asked, None, page);
+        }
+    }
+
+    /// Shows a rule in the editor, and the editor on the page.
     fn open(&mut self, rule: Rule, decided: Option<Decided>, page: &mut Page) {
+        self.load(rule, decided, page);
+        if !page.is_rulebook() {
+            page.places.show_column(Column::Section(Section::Code));
+        }
+        page.places.open(None);
+        page.places.focus(CHANGE);
+    }
+
+    /// Puts a rule into the editor. What the reader has written for it is still there.
+    fn load(&mut self, rule: Rule, decided: Option<Decided>, page: &Page) {
         // In a task, the text of the papers is the solution.
         let is_asked = page.session.asked_rule() == Some(rule);
         let decided = decided.filter(|decided| !is_asked || *decided.asked.text != *text_of(rule));
@@ -124,11 +153,6 @@ impl RuleEditor {
             }
             self.rules = Rc::new(Rules { decided, ..rules });
         }
-        if !page.is_rulebook() {
-            page.places.show_column(Column::Section(Section::Code));
-        }
-        page.places.open(None);
-        page.places.focus(CHANGE);
     }
 
     fn begin_editing(&mut self, page: &mut Page) {

@@ -33,6 +33,8 @@ pub struct Props {
     pub is_task: bool,
     /// Whether the editor is on the page of the rulebook, whose runs do not change.
     pub is_on_page: bool,
+    /// Whether the stage has left the task for a run that breaks the rule. A rule that is used there earns no point.
+    pub is_beside_task: bool,
     /// Whether the reader can go back to an own run.
     pub has_own: bool,
     pub on: Callback<Msg>,
@@ -176,7 +178,7 @@ fn trial(props: &Props) -> Html {
         .child(
             div("row")
                 .child(check)
-                .child((!props.is_on_page).then(|| {
+                .child((!props.is_on_page && !props.is_beside_task).then(|| {
                     does("button", "rule-use", on, RulesMsg::Use)
                         .attr("disabled", is_wrong || !(rules.is_changed() || props.is_changed))
                         .title(t!("All nodes decide by this rule from now on"))
