@@ -11,7 +11,7 @@
 //! Its buttons are `#task-hint`, `#task-undo`, `#task-again`, `#task-watch`, `#task-hand-in`, `#task-next` and `#task-close`.
 
 use recraft_explain::words::lists::{all_of, duration};
-use recraft_i18n::punctuation::signs;
+use recraft_i18n::punctuation::{signs, two_sentences};
 use recraft_i18n::t;
 use recraft_session::input::Intent;
 use recraft_session::{Action, MoveCard, TaskCard, TaskStep, Travel};
@@ -186,8 +186,7 @@ fn news(card: &TaskCard, around: &Around<'_>) -> Option<Element> {
     let plain = |text: String| Some(moves::not_yet(el("p").child(text)));
     match around.activity.student() {
         Some(name) if card.shows_replay => return plain(t!("This is the solution of {name}.", name)),
-        Some(name) if card.is_solved => return plain(t!("{name} has reached the goal.", name)),
-        Some(name) => return plain(t!("{name} has not reached the goal.", name)),
+        Some(name) => return plain(about_hand_in(card, name)),
         None if card.shows_replay => return plain(t!("This is your solution.").into()),
         None => {}
     }
@@ -204,6 +203,15 @@ fn news(card: &TaskCard, around: &Around<'_>) -> Option<Element> {
     // With actions left, the instruction is more useful than the state, which the picture shows.
     let is_over = presses.rests && card.left() == Some(0);
     if is_over { plain(t!("Not solved. {instead}", instead = card.instead.as_ref()?)) } else { None }
+}
+
+/// The reader can change the run of a hand-in, so this never credits the student with what is on the stage.
+fn about_hand_in(card: &TaskCard, name: &str) -> String {
+    let state = if card.is_solved { t!("The goal is reached.") } else { t!("The goal is not reached.") };
+    two_sentences(
+        state,
+        t!("You have opened the hand-in of {name}, so nothing that you do here counts.", name),
+    )
 }
 
 fn ways(card: &TaskCard, around: &Around<'_>) -> Ways {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use recraft_i18n::punctuation::{signs, without_full_stop};
+use recraft_i18n::punctuation::{signs, with_full_stop, without_full_stop};
 use recraft_i18n::{t, tn};
 
 use super::ActionKind;
@@ -121,9 +121,11 @@ impl fmt::Display for Verdict {
             write!(f, "{fault}{}", signs().space)?;
         }
         match (&self.missing, self.solved_us()) {
-            (Some(Missing { text, why, .. }), _) => {
-                f.write_str(&t!("Not reached: {goal}. Instead: {why}.", goal = without_full_stop(text), why))
-            }
+            (Some(Missing { text, why, .. }), _) => f.write_str(&t!(
+                "Not reached: {goal}. Instead: {why}",
+                goal = without_full_stop(text),
+                why = with_full_stop(why)
+            )),
             (None, Some(at_us)) => f.write_str(&tn!(
                 self.actions,
                 "Solved at {time}, with {count} action.",
@@ -131,6 +133,22 @@ impl fmt::Display for Verdict {
                 time = time(at_us)
             )),
             (None, None) => f.write_str(t!("All goals were reached, but not within the rules.")),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reason_ends_with_one_mark() {
+        for (why, end) in
+            [("n1 leads", "n1 leads."), ("n1 leads.", "n1 leads."), ("Who leads?", "Who leads?")]
+        {
+            let missing = Missing { goal: 0, text: "No leader".into(), why: why.into() };
+            let verdict = Verdict { missing: Some(missing), ..Verdict::default() };
+            assert_eq!(verdict.to_string(), format!("Not reached: No leader. Instead: {end}"));
         }
     }
 }

@@ -96,7 +96,7 @@ fn a_student_solves_a_task_watches_it_again_and_hands_it_in() {
         assert_eq!(code(page)?, right);
 
         page.go_to(&link)?;
-        page.wait_for_text("Zoë has reached the goal.")
+        page.wait_for_text("The goal is reached. You have opened the hand-in of Zoë")
     });
 }
 
