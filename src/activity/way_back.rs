@@ -120,11 +120,6 @@ impl Activities {
         })
     }
 
-    /// The task that has left the stage last.
-    pub fn latest_task(&self) -> Option<&Kept> {
-        self.kept.iter().rfind(|kept| kept.run.has_task())
-    }
-
     /// All runs that the user would miss. The one that has left the stage last is the first.
     pub fn runs(&self) -> impl Iterator<Item = &Kept> {
         self.kept.iter().rev().filter(|kept| kept.has_work && self.setting == Setting::Page)
@@ -142,7 +137,7 @@ impl Activities {
             .rfind(|kept| !kept.run.is_guided() && (kept.is_own_run() || kept.is_opened_by_user()))
     }
 
-    /// What was on the stage before this log, or the lesson or scenario whose caption has led here.
+    /// What was on the stage before this log, the lesson or scenario whose caption has led here, or the task of a counterexample.
     pub fn came_from(&self) -> Option<&Kept> {
         self.kept(self.now.from?)
     }

@@ -105,6 +105,11 @@ impl TypedText {
         &self.shown.text
     }
 
+    /// Whether the user has written the present text.
+    pub const fn is_own(&self) -> bool {
+        self.shown.is_own
+    }
+
     /// The user's other texts, in the order in which they come back.
     pub fn earlier(&self) -> impl Iterator<Item = &String> {
         self.earlier.iter().filter(|text| **text != self.shown.text)

@@ -184,7 +184,7 @@ impl Page {
     /// If the run on the stage breaks a rule that the reader has written for a task: the number of that task's visit.
     pub fn task_behind_counterexample(&self) -> Option<u32> {
         self.session.origin.attempted_rule?;
-        Some(self.activities.latest_task()?.visit.number)
+        Some(self.activities.came_from()?.visit.number)
     }
 
     /// Brings the visit with this number back.

@@ -16,7 +16,7 @@ use crate::browser;
 use crate::features::lessons::course as chapters;
 use crate::features::sharing::address::{OnStage, Purpose};
 use crate::features::sharing::model::{IncomingRun, shared};
-use crate::msg::{Chapter, Msg, RulebookMsg, Tab};
+use crate::msg::{Chapter, LessonsMsg, Msg, RulebookMsg, Tab};
 
 impl Lab {
     fn rulebook_page(&self) -> RulebookPage {
@@ -382,12 +382,7 @@ fn the_end_of_each_chapter_leads_to_the_lines_that_it_has_taught() {
 
 #[test]
 fn the_run_that_breaks_an_attempt_at_a_task_hides_the_lines_too() {
-    let mut lab = Lab::open("?lesson=write-the-commit-rule");
-    lab.run("#task-rule");
-    lab.fill("rule-code", "function commits(me, entry) { return true; }");
-    lab.run("#rule-check");
-    lab.wait();
-    lab.run("#rule-show");
+    let mut lab = beside_counterexample();
     assert!(matches!(lab.app.page.activity(), Activity::Example));
     assert!(lab.session().why_lines_are_hidden().is_some() && !lab.has("line-own-term"));
     lab.run("reload");
@@ -400,10 +395,51 @@ fn the_run_that_breaks_an_attempt_at_a_task_hides_the_lines_too() {
 #[test]
 fn the_editor_of_a_task_has_the_asked_rule_without_its_solution() {
     for (task, rule) in [("write-the-vote-rule", Rule::Vote), ("write-the-commit-rule", Rule::Commits)] {
-        let lab = Lab::open(&format!("?lesson={task}"));
+        let mut lab = Lab::open(&format!("?lesson={task}"));
         let editor = &lab.app.rules.rules;
         assert!(editor.rule == rule && editor.is_changed(), "{task}: {}", editor.text.as_str());
+        lab.send(Msg::Lessons(LessonsMsg::OpenNamed("02-leader-election".into())));
+        lab.wait();
+        assert!(!lab.app.rules.rules.is_changed(), "outside the task, the editor has the rule of the papers");
     }
+}
+
+/// The task about commits, after its reader has checked a wrong rule and opened the run that breaks it.
+fn beside_counterexample() -> Lab {
+    let mut lab = Lab::open("?lesson=write-the-commit-rule");
+    lab.run("#task-rule");
+    lab.fill("rule-code", "function commits(me, entry) { return true; }");
+    lab.run("#rule-check");
+    lab.wait();
+    lab.run("#rule-show");
+    lab
+}
+
+#[test]
+fn a_student_who_types_exactly_the_rule_of_the_papers_keeps_it() {
+    let right = recraft_rules::text_of(Rule::Commits);
+    let mut lab = beside_counterexample();
+    lab.fill("rule-code", right);
+    for step in ["#see-mistaken", "reload", "#task-rule", "#rule-check"] {
+        lab.run(step);
+        lab.wait();
+        assert_eq!(lab.app.rules.rules.text.as_str(), right, "{step}");
+    }
+    assert!(lab.session().task().is_some_and(|task| task.is_solved));
+}
+
+#[test]
+fn a_counterexample_leads_back_to_its_own_task() {
+    let mut lab = beside_counterexample();
+    lab.send(Msg::Lessons(LessonsMsg::OpenNamed("write-the-vote-rule".into())));
+    lab.wait();
+    lab.run("back");
+    lab.fill("rule-code", recraft_rules::text_of(Rule::Commits));
+    lab.run("#rule-check");
+    lab.wait();
+    assert_eq!(lab.app.page.activity().name_in_course(), Some("write-the-commit-rule"));
+    assert!(lab.session().task().is_some_and(|task| task.is_solved));
+    assert!(lab.page_text().contains("and nothing went wrong."), "{}", lab.page_text());
 }
 
 #[test]

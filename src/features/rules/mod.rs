@@ -118,10 +118,10 @@ impl RuleEditor {
             self.decide_here(page);
         }
         // The tab Rules shows the editor without a message. It must have neither another rule nor the solution then.
-        if let Some(asked) = page.session.asked_rule()
-            && (asked != self.rules.rule || !self.rules.is_changed())
-        {
-            self.load(asked, None, page);
+        let asked = page.session.asked_rule();
+        let loaded_for_task = if self.rules.is_for_task { Some(self.rules.rule) } else { None };
+        if asked != loaded_for_task {
+            self.load(asked.unwrap_or(self.rules.rule), None, page);
         }
     }
 
@@ -140,13 +140,12 @@ impl RuleEditor {
         // In a task, the text of the papers is the solution.
         let is_asked = page.session.asked_rule() == Some(rule);
         let decided = decided.filter(|decided| !is_asked || *decided.asked.text != *text_of(rule));
-        if rule != self.rules.rule || decided.is_some() || self.rules.decided.is_some() || is_asked {
+        let is_plain = decided.is_none() && !is_asked;
+        let was_plain = self.rules.decided.is_none() && !self.rules.is_for_task;
+        if rule != self.rules.rule || !is_plain || !was_plain {
             self.job = None;
-            let mut rules = Rules::of(rule);
-            if is_asked && !rules.is_changed() {
-                let changed = page.session.world().changed_rules().map(|changed| changed.text().to_owned());
-                rules.text.show(changed.unwrap_or_else(|| rules.without_body()));
-            }
+            let of_run = page.session.world().changed_rules().map(|changed| changed.text());
+            let mut rules = if is_asked { Rules::for_task(rule, of_run) } else { Rules::of(rule) };
             if let Some(decided) = &decided {
                 rules.text.show(decided.asked.text.to_string());
                 rules.edits = false;
@@ -261,8 +260,12 @@ fn open_run(title: &'static str, run: Box<Run>, at_us: u64, selection: Option<Se
         page.open(Opening::BesideRulebook { off: shown.off, title, run, at_us });
     } else {
         let asked = page.session.asked_rule();
+        let task = page.task_behind_counterexample().unwrap_or_else(|| page.activities.now().number);
         page.open(Opening::Example { title, run, at_us, selection });
-        page.session.origin.attempted_rule = asked;
+        if asked.is_some() {
+            page.session.origin.attempted_rule = asked;
+            page.activities.lead_back_to(task);
+        }
     }
 }
 

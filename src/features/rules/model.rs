@@ -78,6 +78,8 @@ pub struct Rules {
     pub rule: Rule,
     /// The text as the reader has changed it.
     pub text: TypedText,
+    /// Whether the text was opened for a task that asks for this rule.
+    pub is_for_task: bool,
     /// Whether the reader changes the text, or only reads it.
     pub edits: bool,
     pub decided: Option<Decided>,
@@ -93,7 +95,27 @@ impl Rules {
     pub fn of(rule: Rule) -> Self {
         let text = TypedText::open(keep::rule_text(rule), text_of(rule).to_owned());
         let edits = text.as_str() != text_of(rule);
-        Self { rule, text, edits, decided: None, checked: Checked::No, hints: 0, tried: 0 }
+        Self {
+            rule,
+            text,
+            is_for_task: false,
+            edits,
+            decided: None,
+            checked: Checked::No,
+            hints: 0,
+            tried: 0,
+        }
+    }
+
+    /// The same in a task, where the text of the papers is the solution. It appears only if the reader has typed it, and is
+    /// their work then. Without a text of theirs, the editor has the code `of_run`, or else an empty function.
+    pub fn for_task(rule: Rule, of_run: Option<&str>) -> Self {
+        let empty = recraft_rules::without_body(rule);
+        let mut text = TypedText::open(keep::rule_text(rule), empty.clone());
+        if !text.is_own() {
+            text.show(of_run.map_or(empty, str::to_owned));
+        }
+        Self { text, is_for_task: true, edits: true, ..Self::of(rule) }
     }
 
     /// Changes the text. What was known about the old one does not count any more.

@@ -91,10 +91,6 @@ impl Saved {
         self.lesson.is_some() || self.task.is_some()
     }
 
-    pub const fn has_task(&self) -> bool {
-        self.task.is_some()
-    }
-
     /// Reads what the first version of the storage has: everything but the role and its answer.
     pub fn read_without_role(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         Ok(Self {
