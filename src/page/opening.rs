@@ -183,8 +183,8 @@ impl Page {
 
     /// If the run on the stage breaks a rule that the reader has written for a task: the number of that task's visit.
     pub fn task_behind_counterexample(&self) -> Option<u32> {
-        self.session.origin.attempted_rule?;
-        Some(self.activities.came_from()?.visit.number)
+        let task = self.activities.came_from()?;
+        if self.session.origin.attempted_rule.is_some() { Some(task.visit.number) } else { None }
     }
 
     /// Brings the visit with this number back.

@@ -142,7 +142,8 @@ impl RuleEditor {
         let decided = decided.filter(|decided| !is_asked || *decided.asked.text != *text_of(rule));
         let is_plain = decided.is_none() && !is_asked;
         let was_plain = self.rules.decided.is_none() && !self.rules.is_for_task;
-        if rule != self.rules.rule || !is_plain || !was_plain {
+        let has_it_already = rule == self.rules.rule && is_plain && was_plain;
+        if !has_it_already {
             self.job = None;
             let of_run = page.session.world().changed_rules().map(|changed| changed.text());
             let mut rules = if is_asked { Rules::for_task(rule, of_run) } else { Rules::of(rule) };

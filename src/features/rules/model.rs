@@ -93,7 +93,10 @@ pub struct Rules {
 impl Rules {
     /// A rule, with the text that the reader has written earlier.
     pub fn of(rule: Rule) -> Self {
-        let text = TypedText::open(keep::rule_text(rule), text_of(rule).to_owned());
+        Self::with_text(rule, TypedText::open(keep::rule_text(rule), text_of(rule).to_owned()))
+    }
+
+    fn with_text(rule: Rule, text: TypedText) -> Self {
         let edits = text.as_str() != text_of(rule);
         Self {
             rule,
@@ -107,7 +110,7 @@ impl Rules {
         }
     }
 
-    /// The same in a task, where the text of the papers is the solution. It appears only if the reader has typed it, and is
+    /// A rule in a task, where the text of the papers is the solution. It appears only if the reader has typed it, and is
     /// their work then. Without a text of theirs, the editor has the code `of_run`, or else an empty function.
     pub fn for_task(rule: Rule, of_run: Option<&str>) -> Self {
         let empty = recraft_rules::without_body(rule);
@@ -115,7 +118,7 @@ impl Rules {
         if !text.is_own() {
             text.show(of_run.map_or(empty, str::to_owned));
         }
-        Self { text, is_for_task: true, edits: true, ..Self::of(rule) }
+        Self { is_for_task: true, edits: true, ..Self::with_text(rule, text) }
     }
 
     /// Changes the text. What was known about the old one does not count any more.

@@ -301,7 +301,7 @@ fn extra_work_of_one_student_does_not_count_and_the_program_says_so() {
 #[test]
 fn work_that_no_student_has_handed_in_gets_a_warning() {
     let files = [("a.txt", &*solved("Ada Quill", ""))];
-    let said = err(&grade("class-nobody", &files, b"", &["leader-election"]));
+    let said = err(&grade("class-no-work", &files, b"", &["leader-election"]));
     assert_eq!(said.matches("counts for every student, but no hand-in contains it.").count(), 1, "{said}");
 }
 

@@ -163,7 +163,8 @@ impl Session {
         if self.task.as_ref().is_none_or(|task| task.counted_solution().is_some()) {
             return;
         }
-        if let (Some(solution), Some(task)) = (self.solution_ahead(), &mut self.task) {
+        let Some(solution) = self.solution_ahead() else { return };
+        if let Some(task) = &mut self.task {
             task.foreseen = Some(solution);
             self.outbox.push(Event::Solved);
         }
@@ -223,6 +224,7 @@ impl Session {
         }
         let verdict = task.judge.verdict(&self.history);
         let was_solved = std::mem::replace(&mut task.verdict, verdict).is_solved();
+        // This runs in each frame, so it copies the run only when the goal has just been reached.
         if was_solved || !task.verdict.is_solved() {
             return;
         }
