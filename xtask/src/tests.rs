@@ -4,6 +4,7 @@
 //! that runs.
 
 mod commands;
+mod editions;
 mod groups;
 mod paths;
 mod protocol_crate;

@@ -25,12 +25,12 @@ fn root() -> &'static Path {
 }
 
 /// A Rust file with its path from the root.
-struct Source {
-    path: String,
+pub(super) struct Source {
+    pub(super) path: String,
     text: String,
 }
 
-fn sources() -> Vec<Source> {
+pub(super) fn sources() -> Vec<Source> {
     let mut files = Vec::new();
     for folder in ["src", "crates", "xtask"] {
         collect(&root().join(folder), &mut files);
@@ -56,12 +56,12 @@ fn collect(folder: &Path, files: &mut Vec<Source>) {
 
 impl Source {
     /// The lines of code with their numbers, without comments.
-    fn code(&self) -> impl Iterator<Item = (usize, &str)> {
+    pub(super) fn code(&self) -> impl Iterator<Item = (usize, &str)> {
         let lines = self.text.lines().enumerate().map(|(index, line)| (index + 1, line));
         lines.filter(|(_, line)| !line.trim_start().starts_with("//"))
     }
 
-    fn is_in(&self, folders: &[&str]) -> bool {
+    pub(super) fn is_in(&self, folders: &[&str]) -> bool {
         folders.iter().any(|folder| self.path.starts_with(folder))
     }
 }

@@ -1,10 +1,10 @@
 //! Reads the text of an experiment, and gives the scenario of each run.
 
 use recraft_i18n::t;
-use recraft_protocol::edition::Edition;
 use recraft_scenario::model::{Instruction, Scenario};
 use recraft_scenario::source::{Outline, TooManyRuns, check_runs, no_measure};
 use recraft_scenario::{ScenarioError, parse, whole_line};
+use recraft_sim::edition::LabCorrection;
 
 /// The number of seeds if the scenario does not say it.
 const USUAL_SEEDS: u32 = 200;
@@ -105,7 +105,7 @@ fn forbidden_difference(one: &Scenario, other: &Scenario) -> Option<&'static str
 /// The error for the first case that differs from the first one in what they must have in common.
 fn odd_case(outline: &Outline, cases: &[Scenario]) -> Option<ScenarioError> {
     // People have saved such experiments in earlier editions, and these must still open.
-    if cases.iter().all(|case| case.setup.edition < Edition::PATIENCE) {
+    if cases.iter().all(|case| !LabCorrection::CasesMeasureAlike.is_in(case.setup.edition)) {
         return None;
     }
     let (odd, word) = cases

@@ -7,7 +7,6 @@
 use recraft_i18n::punctuation::signs;
 use recraft_i18n::{NodeNames, t, tn};
 use recraft_protocol::config::Stage;
-use recraft_protocol::edition::Edition;
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::machine::Operation;
@@ -19,6 +18,7 @@ use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_protocol::value::Value;
 use recraft_sim::baseline::{JobId, Phase};
 use recraft_sim::client::{ClientView, Outstanding};
+use recraft_sim::edition::LabCorrection;
 use recraft_sim::event::What;
 use recraft_sim::server::Server;
 use recraft_sim::view::ClusterView;
@@ -60,9 +60,9 @@ pub fn why_unsettled(world: &World) -> Option<String> {
         .or_else(|| world.clients().find_map(|client| unanswered(client, world.names())))
 }
 
-/// Whether the run waits for this node. Before [`Edition::RECOVERY`], the disk of a node that is down counts too.
+/// Whether the run waits for this node.
 fn counts(world: &World, node: NodeId) -> bool {
-    world.setup().edition < Edition::RECOVERY || world.server(node).is_some_and(Server::is_up)
+    !world.has(LabCorrection::SettlingIgnoresDownNodes) || world.server(node).is_some_and(Server::is_up)
 }
 
 fn counted(world: &World, nodes: &NodeSet) -> NodeSet {

@@ -19,7 +19,6 @@ use crate::leader_search::LeaderSearch;
 use crate::placement::Clients;
 use crate::queue::Ticket;
 use crate::rng::Rng;
-use crate::servers::Servers;
 
 /// How long a client usually waits for a response before it sends the request again.
 pub const PATIENCE_US: u64 = 400_000;
@@ -98,11 +97,11 @@ impl Client {
 
 /// What clients know about a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Route {
+pub(crate) struct Route {
     epoch: Epoch,
     ranges: KeyRanges,
-    members: NodeSet,
-    leader: Option<NodeId>,
+    pub(crate) members: NodeSet,
+    pub(crate) leader: Option<NodeId>,
 }
 
 /// The directories of all clients. Placed clients do not share theirs, because what they learn must not cross a cut.
@@ -162,7 +161,7 @@ impl Directory {
     }
 
     /// The latest known cluster that owns `key`.
-    fn route(&mut self, key: &Text) -> Option<&mut Route> {
+    pub(crate) fn route(&mut self, key: &Text) -> Option<&mut Route> {
         let owners = self.routes.values_mut().filter(|route| route.ranges.contains(key));
         owners.max_by_key(|route| route.epoch)
     }
@@ -196,20 +195,6 @@ impl Directory {
     pub(crate) fn member_for(&mut self, search: &mut LeaderSearch, key: &Text) -> Option<NodeId> {
         let route = self.route(key)?;
         search.next_owner(&route.members, route.leader)
-    }
-
-    /// Before edition 4: the node to ask about `key` without a hint. `nth` is the number of the search for the same request.
-    /// The first is the known leader, then each member follows, and then each node of the run.
-    pub(crate) fn whom_to_ask(&mut self, key: &Text, nth: u32, everyone: &Servers) -> Option<NodeId> {
-        let anyone = || everyone.ids().nth(nth as usize % everyone.len().max(1));
-        let Some(route) = self.route(key) else { return anyone() };
-        match route.leader {
-            Some(leader) if nth == 0 => Some(leader),
-            _ if nth as usize <= route.members.len() => {
-                route.members.iter().nth(nth as usize % route.members.len().max(1))
-            }
-            _ => anyone(),
-        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! How a client searches for the leader, from [`Edition::PATIENCE`] on.
+//! How a client searches for the leader.
 //!
 //! - The client asks the members of the key's cluster, and then all other nodes, the *strangers*. This is one *round*. The
 //!   seed chooses the order, so that the names of the nodes do not decide how long the search takes.
@@ -7,7 +7,8 @@
 //! - After each silence, the members that have responded may know more. So it asks them again before the next stranger.
 //! - It does not follow a hint back to a node whose hint it has just followed.
 //!
-//! In edition 4, it did not follow a hint to a node that it left out, and it asked all strangers in a row.
+//! Without [`LabCorrection::ClientsReturnToMembers`], it follows no hint to a node that it leaves out, and asks all strangers
+//! in a row.
 
 use std::hash::Hash;
 
@@ -15,6 +16,7 @@ use recraft_protocol::edition::Edition;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{NodeId, NodeSet};
 
+use crate::edition::LabCorrection;
 use crate::hash::stable_hash;
 
 /// For how many tries a client leaves out a silent node. If the node is silent again, it is twice as many.
@@ -27,7 +29,8 @@ const SILENCES_BY_CHANCE: u32 = 2;
 pub(crate) struct LeaderSearch {
     /// Decides the order of the nodes.
     order: u64,
-    is_edition_4: bool,
+    /// Whether the edition has [`LabCorrection::ClientsReturnToMembers`].
+    returns_to_members: bool,
     /// The node whose response the client waits for. `None` during a pause.
     awaited: Option<NodeId>,
     /// The nodes that it has asked in this round.
@@ -55,7 +58,8 @@ impl LeaderSearch {
     /// The order of the nodes depends only on `seed`. It does not draw from the generator of the run, so it does not
     /// change the timers of the nodes.
     pub(crate) fn new(seed: &impl Hash, edition: Edition) -> Self {
-        Self { order: stable_hash(seed), is_edition_4: edition == Edition::PATIENCE, ..Self::default() }
+        let returns_to_members = LabCorrection::ClientsReturnToMembers.is_in(edition);
+        Self { order: stable_hash(seed), returns_to_members, ..Self::default() }
     }
 
     pub(crate) fn note_request(&mut self, node: NodeId) {
@@ -96,7 +100,7 @@ impl LeaderSearch {
     }
 
     fn was_silent_by_chance(&self, node: NodeId) -> bool {
-        !self.is_edition_4
+        self.returns_to_members
             && self.silent.get(&node).is_some_and(|silence| silence.times <= SILENCES_BY_CHANCE)
     }
 
@@ -139,7 +143,7 @@ impl LeaderSearch {
             return Some(member);
         }
         let stranger = self.first_of(&all.without(&self.round), None)?;
-        if self.is_edition_4 {
+        if !self.returns_to_members {
             return Some(stranger);
         }
         self.member_to_ask_again(members).or(Some(stranger))

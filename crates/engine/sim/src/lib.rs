@@ -58,6 +58,7 @@ pub mod codec;
 pub mod command;
 pub mod delivery;
 pub mod downtime;
+pub mod edition;
 pub mod environment;
 pub mod event;
 pub mod flight;

@@ -1,8 +1,8 @@
 //! The line `data`: committed entries at the beginning of the logs.
 
-use recraft_protocol::edition::Edition;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{Index, NodeId};
+use recraft_sim::edition::LabCorrection;
 use recraft_sim::setup::Setup;
 use recraft_sim::stage::data;
 use recraft_sim::stage::{NodeStage, STAGED_ENTRIES_MAX};
@@ -28,7 +28,7 @@ impl StartData {
             let members = &cluster.members;
             let Some(filled) = members.first().and_then(|node| with_data.get(&node)) else { continue };
             let all_have_a_state = members.iter().all(|node| self.stage.contains_key(&node));
-            if !all_have_a_state || setup.edition < Edition::PATIENCE {
+            if !all_have_a_state || !LabCorrection::DataBeforeStartStates.is_in(setup.edition) {
                 for node in members.iter() {
                     stage.or_insert_with(node, || filled.clone());
                 }

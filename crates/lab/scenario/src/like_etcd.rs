@@ -3,9 +3,7 @@
 
 use recraft_protocol::edition::Edition;
 use recraft_protocol::settings::Settings;
-
-/// The first edition in which the line has these effects, and in which `promote` checks its nodes.
-pub(crate) const FROM: Edition = Edition::FOLLOWER_STATES;
+use recraft_sim::edition::LabCorrection;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LikeEtcd {
@@ -27,11 +25,12 @@ impl LikeEtcd {
 
     /// The settings as the scenario means them in this edition.
     pub(crate) fn settings_in(self, edition: Edition, mut settings: Settings) -> Settings {
+        let has_learners = LabCorrection::LikeEtcdHasLearners.is_in(edition);
         if self.learners {
-            settings.extensions.learners = edition >= FROM;
+            settings.extensions.learners = has_learners;
         }
         if self.transfer {
-            settings.extensions.transfer = edition >= FROM;
+            settings.extensions.transfer = has_learners;
         }
         settings
     }

@@ -67,7 +67,7 @@ impl Node {
             for peer in new_peers.iter() {
                 leading.progress.insert(peer, Progress::new(last));
                 leading.snapshots.remove(&peer);
-                leading.rare.forget(peer);
+                leading.rare.earlier.forget(peer);
             }
         }
     }

@@ -13,6 +13,7 @@ use crate::log::Log;
 use crate::machine::{Command, Machine};
 use crate::message::Message;
 use crate::node::Progress;
+use crate::node::earlier::EarlierSnapshots;
 use crate::snapshot::Snapshot;
 use crate::table::{SmallSet, Table};
 use crate::types::{ClientId, ClusterId, EpochTerm, Index, LogId, NodeId, NodeSet, TxId};
@@ -101,15 +102,9 @@ impl Leading {
 pub struct Rare {
     /// The most entries that the leader has applied while one snapshot was on its way.
     pub slowest_snapshot: Index,
-    /// Only in editions 1 to 4: the snapshots on their way, by the node that receives them. From edition 5 on, see
-    /// [`Progress::state`].
-    pub sending: Table<NodeId, Sending>,
-    /// Only in edition 4: how many entries the leader keeps for the nodes that need more than usual.
-    #[serde(skip_serializing_if = "Table::is_empty")]
-    pub kept_entries: Table<NodeId, Index>,
-    /// Only in edition 4: the nodes that have asked for a snapshot once since their last acknowledgement.
-    #[serde(skip_serializing_if = "SmallSet::is_empty")]
-    pub doubted: SmallSet<NodeId>,
+    /// What only a leader of the editions 1 to 4 notes.
+    #[serde(skip)]
+    pub(super) earlier: EarlierSnapshots,
     /// The aborted merges of earlier leaders that every cluster has acknowledged to this leader.
     pub acknowledged: SmallSet<TxId>,
 }

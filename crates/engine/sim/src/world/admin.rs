@@ -3,12 +3,12 @@
 
 use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{Participant, Stage, SubCluster};
-use recraft_protocol::edition::Edition;
 use recraft_protocol::io::{AdminRequest, Input};
 use recraft_protocol::node::{Node, Progress, Role};
 use recraft_protocol::types::{ClusterId, Index, NodeId, NodeSet, TxId};
 
 use crate::command::{Command, CommandError, Part};
+use crate::edition::LabCorrection;
 use crate::server::Server;
 use crate::view::ClusterView;
 use crate::world::World;
@@ -72,7 +72,7 @@ impl World {
             if !leader.configuration().learners.contains(node) {
                 return Err(CommandError::NotLearner(node));
             }
-            let entries = if self.setup.edition >= Edition::ANSWERS {
+            let entries = if self.has(LabCorrection::LeaderJudgesCatchUp) {
                 acknowledged_entries(leader, node)
             } else {
                 common_entries(leader, learner)

@@ -1,17 +1,17 @@
 //! How clients work: they send requests, follow hints and try again.
 
-use recraft_protocol::edition::Edition;
 use recraft_protocol::io::{ClientReply, ClientResult};
 use recraft_protocol::log::{Entry, Log, Payload};
 use recraft_protocol::machine::{Command, Operation};
 use recraft_protocol::text::Text;
-use recraft_protocol::types::{ClientId, ClusterId, LogId, NodeId, NodeSet};
+use recraft_protocol::types::{ClientId, ClusterId, LogId, NodeId};
 
 use crate::client::{
     Client, Directory, FIRST_LOAD_CLIENT, MAX_CLIENTS, MAX_LOAD_CLIENTS, Outstanding, Proposed,
     RETRY_PAUSE_US, random_operation,
 };
 use crate::command::CommandError;
+use crate::edition::LabCorrection;
 use crate::event::What;
 use crate::flight::{Cargo, Endpoint};
 use crate::leader_search::LeaderSearch;
@@ -68,7 +68,7 @@ impl World {
     }
 
     /// Tells a client about this cluster, or else about all present ones.
-    fn look_up(&mut self, client: ClientId, cluster: Option<ClusterId>) {
+    pub(super) fn look_up(&mut self, client: ClientId, cluster: Option<ClusterId>) {
         let directory = self.directories.of(self.network.placements.group_of(client));
         match cluster.and_then(|cluster| self.lineage.get(cluster)) {
             Some(record) => directory.learn(record),
@@ -139,7 +139,7 @@ impl World {
         client.hint = None;
         client.merge_waits = 0;
         let seq = client.view.asked;
-        if self.setup.edition >= Edition::PATIENCE {
+        if LabCorrection::ClientsSearchInRounds.is_in(self.setup.edition) {
             client.search = Some(LeaderSearch::new(&(self.setup.seed, id, seq), self.setup.edition));
         }
         let Some(node) = of.or_else(|| self.next_to_ask(id, operation.key())) else { return };
@@ -159,7 +159,7 @@ impl World {
         let directory = self.directories.of(self.network.placements.group_of(id));
         match &mut client.search {
             Some(search) => directory.next_of(search, key, &self.servers.ids().collect()),
-            None => directory.whom_to_ask(key, client.searches, &self.servers),
+            None => directory.earlier_next(key, client.searches, &self.servers),
         }
     }
 
@@ -225,14 +225,10 @@ impl World {
                 self.directory(id).forget_leader(&key, from);
                 self.follow_hint(id, leader.filter(|&leader| leader != from));
             }
-            ClientResult::WrongShard { owner } if self.setup.edition >= Edition::PATIENCE => {
+            ClientResult::WrongShard { owner } if self.has(LabCorrection::ClientsLookUpOwner) => {
                 self.go_to_owner(id, from, &key, owner.map(|(cluster, _)| cluster));
             }
-            ClientResult::WrongShard { owner } => {
-                self.look_up(id, owner.as_ref().map(|(cluster, _)| *cluster));
-                let member = owner.and_then(|(_, members)| self.some_member(id, &members, from));
-                self.follow_hint(id, member);
-            }
+            ClientResult::WrongShard { owner } => self.earlier_go_to_owner(id, from, owner),
             ClientResult::Merging => self.wait_for_merge(id, from),
         }
     }
@@ -263,14 +259,9 @@ impl World {
         self.wake(id, RETRY_PAUSE_US);
     }
 
-    fn some_member(&mut self, id: ClientId, members: &NodeSet, not: NodeId) -> Option<NodeId> {
-        let others: Vec<NodeId> = members.iter().filter(|&node| node != not).collect();
-        self.dice.for_client(id).pick(&others).copied()
-    }
-
     /// Sends the request at once to the node that a hint named. Without a hint that the search allows, or after too
     /// many hints in a row, the client pauses and then searches for the leader itself.
-    fn follow_hint(&mut self, id: ClientId, hint: Option<NodeId>) {
+    pub(super) fn follow_hint(&mut self, id: ClientId, hint: Option<NodeId>) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.hops += 1;
         let may_ask =

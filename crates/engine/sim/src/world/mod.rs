@@ -17,6 +17,7 @@ mod commands;
 mod commit;
 mod disk;
 mod disk_faults;
+mod earlier;
 mod environment;
 mod follow;
 mod hashes;

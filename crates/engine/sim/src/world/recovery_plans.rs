@@ -5,18 +5,18 @@
 use std::sync::Arc;
 
 use recraft_protocol::config::{MergePlan, Stage};
-use recraft_protocol::edition::Edition;
 use recraft_protocol::node::Node;
 use recraft_protocol::types::{ClusterId, NodeSet};
 
 use crate::command::Obstacle;
+use crate::edition::LabCorrection;
 use crate::server::Server;
 use crate::world::World;
 
 impl World {
     /// Whether this edition lets a recovery drop plans. Saved runs keep their refused commands, so earlier ones must not.
     pub(super) fn drops_plans(&self) -> bool {
-        self.setup.edition >= Edition::FLOW_CONTROL
+        self.has(LabCorrection::RecoveryDropsPlans)
     }
 
     /// What is in the way of a recovery, whichever its survivors are.

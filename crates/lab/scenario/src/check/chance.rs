@@ -5,9 +5,9 @@ use recraft_explain::crashes::{COMBINATIONS_MAX, Survival};
 use recraft_explain::facts::Facts;
 use recraft_explain::words::lists::{all_of, sentence};
 use recraft_i18n::{NodeNames, t, tn};
-use recraft_protocol::edition::Edition;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::types::{ClusterId, LogId, NodeId};
+use recraft_sim::edition::LabCorrection;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
@@ -45,10 +45,10 @@ fn conflict(entries: u64, node: NodeId, with: NodeId, node_names: &NodeNames) ->
     )
 }
 
-/// Before edition 5, cut links and pauses do not count, because saved tasks and questions depend on this.
+/// How many more crashes the cluster survives, as the edition of the run counts them.
 pub(super) fn survival(world: &World, cluster: ClusterId) -> Survival {
     let facts = Facts::of(world);
-    if world.setup().edition < Edition::FOLLOWER_STATES {
+    if !world.has(LabCorrection::SurvivalCountsCutsAndPauses) {
         return facts.reserve(cluster).map_or(Survival::AllDown, Survival::Counted);
     }
     facts.survival(cluster)

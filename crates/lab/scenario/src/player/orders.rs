@@ -2,9 +2,9 @@
 
 use recraft_i18n::{NUMBERS, t};
 use recraft_protocol::config::Stage;
-use recraft_protocol::edition::Edition;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::Command;
+use recraft_sim::edition::LabCorrection;
 use recraft_sim::environment::{Change, Site};
 use recraft_sim::flight::{Cargo, Endpoint, Flight, FlightId};
 
@@ -13,7 +13,7 @@ use crate::grammar::PATIENCE_US;
 use crate::grammar::names::kind_of;
 use crate::model::{End, Handling, Link, Order, Place, Which, Who};
 use crate::words::line_error;
-use crate::{like_etcd, write};
+use crate::write;
 
 use super::Player;
 
@@ -87,7 +87,7 @@ impl Player<'_> {
             }
             Order::Promote { cluster, nodes, if_caught_up, is_like_etcd } => {
                 let nodes = self.set(nodes)?;
-                if self.world.setup().edition < like_etcd::FROM && !if_caught_up {
+                if !self.world.has(LabCorrection::PromoteChecksLearners) && !if_caught_up {
                     let remove = NodeSet::new();
                     return self.give(Command::ChangeMembers { cluster: *cluster, add: nodes, remove });
                 }
@@ -123,7 +123,7 @@ impl Player<'_> {
     /// `everything is settled` look at the logs, so they are met a moment too early.
     pub(super) fn wait_for_learners(&mut self, order: &Order) -> Result<(), String> {
         let &Order::Promote { cluster, ref nodes, if_caught_up, is_like_etcd } = order else { return Ok(()) };
-        if self.world.setup().edition < Edition::ANSWERS || !(if_caught_up || is_like_etcd) {
+        if !self.world.has(LabCorrection::PromoteWaitsForAcknowledgement) || !(if_caught_up || is_like_etcd) {
             return Ok(());
         }
         let learners = self.set(nodes)?;

@@ -46,17 +46,18 @@ impl Node {
         let waits_for_news = self.lacks(Correction::EntriesWaitOnlyForAnswers);
         self.earlier_note_arrival_of_snapshot(from, matched);
         let Some(leading) = self.leading() else { return };
-        let answers_heartbeat = matched == NOTHING_MATCHED && leading.rare.sending.contains_key(&from);
+        let answers_heartbeat =
+            matched == NOTHING_MATCHED && leading.rare.earlier.sending.contains_key(&from);
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         progress.round = progress.round.max(echo.round.min(leading.reads.round));
         if answers_heartbeat {
             progress.answered(); // The snapshot is still on its way.
             return self.confirm_reads(out);
         }
-        if leading.rare.sending.get(&from).is_some_and(|sending| matched >= sending.last) {
-            leading.rare.sending.remove(&from);
+        if leading.rare.earlier.sending.get(&from).is_some_and(|sending| matched >= sending.last) {
+            leading.rare.earlier.sending.remove(&from);
         }
-        leading.rare.doubted.remove(&from);
+        leading.rare.earlier.doubted.remove(&from);
         let is_news = matched.min(last) > progress.matched;
         if waits_for_news {
             progress.advance(matched.min(last), window);

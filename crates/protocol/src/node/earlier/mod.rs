@@ -9,6 +9,8 @@ mod exchange;
 mod leader;
 mod snapshots;
 
+pub(super) use snapshots::EarlierSnapshots;
+
 use crate::edition::Correction;
 use crate::io::{Output, Timer};
 use crate::message::{AppendRefusal, Body, Message};

@@ -11,14 +11,26 @@ use crate::message::NOTHING_MATCHED;
 use crate::mistakes::Mistake;
 use crate::node::compaction::size_in_entries;
 use crate::node::send_snapshot::ELECTIONS_PER_SNAPSHOT_MAX;
-use crate::node::{Leading, Node, Progress, Rare, Role, Sending};
+use crate::node::{Leading, Node, Progress, Role, Sending};
 use crate::snapshot::Snapshot;
+use crate::table::{SmallSet, Table};
 use crate::types::{Index, LogId, NodeId};
 
 /// How many entries a leader keeps at least for a follower whose snapshot is overdue.
 const KEPT_ENTRIES: Index = 800;
 
-impl Rare {
+/// What a leader notes about the snapshots of its followers.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(in crate::node) struct EarlierSnapshots {
+    /// The snapshots on their way, by the node that receives them.
+    pub(super) sending: Table<NodeId, Sending>,
+    /// Only in edition 4: how many entries the leader keeps for the nodes that need more than usual.
+    kept_entries: Table<NodeId, Index>,
+    /// Only in edition 4: the nodes that have asked for a snapshot once since their last acknowledgement.
+    pub(super) doubted: SmallSet<NodeId>,
+}
+
+impl EarlierSnapshots {
     /// Forgets what a leader of an earlier edition has noted about `peer`.
     pub(in crate::node) fn forget(&mut self, peer: NodeId) {
         self.sending.remove(&peer);
@@ -30,7 +42,7 @@ impl Rare {
 impl Node {
     fn earlier_sending(&self, peer: NodeId) -> Option<Sending> {
         let Role::Leader(leading) = &self.volatile.role else { return None };
-        leading.rare.sending.get(&peer).copied()
+        leading.rare.earlier.sending.get(&peer).copied()
     }
 
     pub(super) fn earlier_send_snapshot(&mut self, peer: NodeId, out: &mut Output) {
@@ -58,7 +70,8 @@ impl Node {
         let patience = self.first_pause();
         let longest = self.earlier_longest_pause();
         let Some(leading) = self.leading() else { return };
-        let sending = leading.rare.sending.or_insert_with(peer, || Sending { last, beats_left: 0, patience });
+        let sending =
+            leading.rare.earlier.sending.or_insert_with(peer, || Sending { last, beats_left: 0, patience });
         sending.beats_left = sending.patience;
         sending.patience = sending.patience.saturating_mul(2).min(longest);
         if sending.patience == longest {
@@ -80,13 +93,13 @@ impl Node {
             && entries > self.earlier_entries_kept_for(peer)
             && let Some(leading) = self.leading()
         {
-            leading.rare.kept_entries.insert(peer, entries);
+            leading.rare.earlier.kept_entries.insert(peer, entries);
         }
     }
 
     fn earlier_entries_kept_for(&self, peer: NodeId) -> Index {
         let Role::Leader(leading) = &self.volatile.role else { return KEPT_ENTRIES };
-        leading.rare.kept_entries.get(&peer).copied().unwrap_or(KEPT_ENTRIES)
+        leading.rare.earlier.kept_entries.get(&peer).copied().unwrap_or(KEPT_ENTRIES)
     }
 
     fn earlier_longest_pause(&self) -> u32 {
@@ -106,7 +119,7 @@ impl Node {
     pub(super) fn earlier_count_down_snapshots(&mut self) {
         let silence = self.beats_in_an_election_timeout();
         let Some(Leading { rare, progress, .. }) = self.leading() else { return };
-        rare.sending.retain(|peer, sending| {
+        rare.earlier.sending.retain(|peer, sending| {
             sending.beats_left = sending.beats_left.saturating_sub(1);
             progress.get(peer).is_some_and(|progress| progress.silent_beats.saturating_add(1) <= silence)
         });
@@ -122,7 +135,7 @@ impl Node {
             if !self.lacks(Correction::DoubtLateRequests) {
                 acknowledged = acknowledged.min(progress.next.saturating_sub(1));
             }
-            leading.rare.sending.get(peer).map_or(0, |sending| sending.last).max(acknowledged)
+            leading.rare.earlier.sending.get(peer).map_or(0, |sending| sending.last).max(acknowledged)
         };
         answering.map(has).min().unwrap_or(Index::MAX)
     }
@@ -151,12 +164,12 @@ impl Node {
         let Some(leading) = self.leading() else { return };
         let kept = leading.snapshots.get(&from).map(|(snapshot, _)| snapshot.last.index);
         let Some(progress) = leading.progress.get_mut(&from) else { return };
-        if leading.rare.sending.get(&from).is_some_and(|sending| sending.beats_left > 0) {
+        if leading.rare.earlier.sending.get(&from).is_some_and(|sending| sending.beats_left > 0) {
             return progress.answered(); // The snapshot is on its way.
         }
-        let was_doubted = leading.rare.doubted.remove(&from);
+        let was_doubted = leading.rare.earlier.doubted.remove(&from);
         if doubts && progress.matched != NOTHING_MATCHED && !was_doubted {
-            leading.rare.doubted.insert(from);
+            leading.rare.earlier.doubted.insert(from);
             return progress.answered();
         }
         *progress = Progress { membership: progress.membership, ..Progress::new(kept.unwrap_or(applied)) };
@@ -172,7 +185,7 @@ impl Node {
     ) {
         let Some(leading) = self.leading() else { return };
         if leading.note_accepted_chunk(from, last, next) {
-            leading.rare.sending.remove(&from);
+            leading.rare.earlier.sending.remove(&from);
             self.earlier_send_snapshot(from, out);
         }
     }
@@ -182,7 +195,7 @@ impl Node {
         self.earlier_note_arrival_of_snapshot(from, last.index);
         let Some(leading) = self.leading() else { return };
         leading.snapshots.remove(&from);
-        leading.rare.sending.remove(&from);
+        leading.rare.earlier.sending.remove(&from);
         let Some(progress) = leading.progress.get_mut(&from) else { return };
         progress.answered();
         progress.outstanding = 0;
