@@ -5,7 +5,8 @@
 //! write and read. The safety checks look at every step. In the *quiet* phase, all faults end. The run must
 //! then settle in a limited time: see [`settled`]. In some runs, a third phase checks that the clusters keep going while
 //! nodes are away or gone: see `progress`. With pipelining, a long catch-up follows it: see `backlog`. On request, a phase
-//! with merges takes their place: see `recovery`. Or one with slow snapshots and long timers: see `waits`.
+//! with merges takes their place: see `recovery`. Or one with slow snapshots and long timers: see `waits`. Operations
+//! without the retry timer follow that one: see `retries`.
 //!
 //! Each run switches a random part of the faults on (swarm testing), because some faults can hide the effects
 //! of a mistake. The explorer only uses [commands](recraft_sim::command::Command). So a failing run is a
@@ -24,6 +25,7 @@ mod progress;
 mod random_action;
 mod recovery;
 mod report;
+mod retries;
 pub mod rule_check;
 mod scatter;
 pub mod shrink;
@@ -271,10 +273,15 @@ impl Explorer {
             None => return None,
         };
         let failure = progress.err().or_else(|| self.settle());
-        if failure.is_some() || self.last_phase.is_some() || !self.can_check_backlog() {
+        if failure.is_some() {
             return failure;
         }
-        self.work_off_backlog().err().or_else(|| self.settle())
+        let progress = match self.last_phase {
+            Some(LastPhase::Waits) => self.operate_without_retries(),
+            None if self.can_check_backlog() => self.work_off_backlog(),
+            Some(LastPhase::Recovery) | None => return None,
+        };
+        progress.err().or_else(|| self.settle())
     }
 
     fn settle(&mut self) -> Option<Failure> {

@@ -1,0 +1,122 @@
+//! Retries: without faults and loss, no operation may depend on the retry timer.
+//!
+//! A node that forgets a request breaks no rule, because the sender repeats it. With the usual timer, such a wait looks like
+//! a few round trips. So this phase makes the timer very long, and compares the operations with a twin that has the usual one.
+
+use recraft_history::settled::why_unsettled;
+use recraft_i18n::t;
+use recraft_protocol::machine::Operation;
+use recraft_protocol::settings::{Settings, Timing};
+use recraft_protocol::types::ClientId;
+use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::rng::Rng;
+use recraft_sim::setup::LONGEST_US;
+use recraft_sim::world::World;
+
+use super::progress::Progress;
+use super::storm::one_of;
+use super::{Explorer, Failure, LOOK_EVERY_US, QUIET_LIMIT_US};
+
+/// Separates the random decisions of this phase from all others, so that the phases before it stay the same.
+const SALT: u64 = 0x7265_7472_6965_7321;
+/// How often the phase begins with a settled run.
+const ROUNDS: u32 = 8;
+/// The most operations in one round. They can overlap, so that one finds the nodes in the middle of another.
+const OPERATIONS_MAX: u64 = 3;
+/// The longest pause between the operations of a round, in microseconds.
+const PAUSE_MAX_US: u64 = 400_000;
+/// How much longer than its twin a round may take by chance, because elections fail. In microseconds.
+const BY_CHANCE_US: u64 = 5_000_000;
+/// The client that writes and reads.
+const CLIENT: ClientId = ClientId(9);
+
+impl Explorer {
+    /// Plays this phase. The run must have settled before, and have no faults.
+    pub(super) fn operate_without_retries(&mut self) -> Progress {
+        self.rng = Rng::new(self.run.setup.seed ^ SALT);
+        let usual = Settings { timing: Timing::default(), ..*self.world.settings() };
+        let timing = Timing { retry_us: LONGEST_US, ..usual.timing };
+        self.command(Command::SetSettings { settings: Settings { timing, ..usual } });
+        for _ in 0..ROUNDS {
+            self.compare_round(usual)?;
+        }
+        self.command(Command::SetSettings { settings: usual });
+        Ok(())
+    }
+
+    /// Gives some commands, and waits until the run has settled. This must not take much longer than with the `usual` settings.
+    fn compare_round(&mut self, usual: Settings) -> Progress {
+        let twin = self.world.clone();
+        let given = self.run.commands.len();
+        for _ in 0..self.rng.between(1, OPERATIONS_MAX) {
+            if let Some(command) = self.some_operation() {
+                self.command(command);
+            }
+            let pause_us = self.rng.below(PAUSE_MAX_US);
+            self.go_on_to(self.world.now_us() + pause_us);
+        }
+        let began_us = self.world.now_us();
+        if self.wait_to_settle(began_us + BY_CHANCE_US).is_none() {
+            return Ok(());
+        }
+        let usual_us = time_to_settle(twin, usual, &self.run.commands[given..], began_us);
+        let Some(what) = self.wait_to_settle(began_us + usual_us + BY_CHANCE_US) else { return Ok(()) };
+        if !self.goes_on() {
+            return Err(self.why_it_stopped());
+        }
+        Err(Failure::Late(t!(
+            "the run waits for the retry timer, although no message was lost: {what}",
+            what
+        )))
+    }
+
+    /// Returns why the run has not settled by this time, or `None` as soon as it has.
+    fn wait_to_settle(&mut self, until_us: u64) -> Option<String> {
+        loop {
+            let what = why_unsettled(&self.world)?;
+            if self.world.now_us() >= until_us || !self.go_on_to(self.world.now_us() + LOOK_EVERY_US) {
+                return Some(what);
+            }
+        }
+    }
+
+    fn some_operation(&mut self) -> Option<Command> {
+        match self.rng.below(10) {
+            0 => self.some_request(),
+            1 => {
+                let members = self.some_cluster()?.configuration.members;
+                Some(Command::Timeout { node: one_of(&mut self.rng, members.iter())? })
+            }
+            2 => self.transfer(),
+            3 | 4 => self.change_members(),
+            5 | 6 => self.split(),
+            _ => self.merge(),
+        }
+    }
+
+    /// A write or a read.
+    fn some_request(&mut self) -> Option<Command> {
+        let key = format!("{}0retries", self.some_cluster()?.ranges().ranges().first()?.start).into();
+        let operation = if self.rng.percent(50) {
+            Operation::Put { key, value: "1".into() }
+        } else {
+            Operation::Get { key }
+        };
+        Some(Command::Request { client: CLIENT, operation })
+    }
+}
+
+/// How long after `began_us` the world has settled, with these settings and commands.
+fn time_to_settle(mut world: World, settings: Settings, commands: &[TimedCommand], began_us: u64) -> u64 {
+    let _ = world.command(Command::SetSettings { settings });
+    for timed in commands {
+        world.run_until(timed.at_us);
+        // The twin can have gone another way, so that it refuses the command.
+        let _ = world.command(timed.command.clone());
+    }
+    world.run_until(began_us);
+    while why_unsettled(&world).is_some() && world.now_us() - began_us < QUIET_LIMIT_US {
+        world.run_until(world.now_us() + LOOK_EVERY_US);
+    }
+    world.now_us() - began_us
+}
