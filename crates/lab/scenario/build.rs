@@ -20,8 +20,13 @@ const FOLDERS: [&str; 11] = [
     "lectures/scenes",
 ];
 
-const EARLIER_FOLDERS: [&str; 4] =
-    ["scenarios/edition-3", "scenarios/edition-4", "lessons/edition-3", "levels/earlier"];
+const EARLIER_FOLDERS: [&str; 5] = [
+    "scenarios/edition-3",
+    "scenarios/edition-4",
+    "lessons/edition-3",
+    "lessons/edition-7",
+    "levels/earlier",
+];
 
 fn main() -> Result<(), Box<dyn Error>> {
     write("scenarios.rs", &FOLDERS)?;

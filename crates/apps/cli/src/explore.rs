@@ -65,7 +65,7 @@ pub(crate) struct Options {
     #[arg(long, conflicts_with_all = ["mistake", "rules", "baseline", "no_pauses"])]
     recovery: bool,
     /// End each run with a situation in which slow can look like gone: the leader of a new member crashes, large data
-    /// crosses a slow link, or a cluster with long timers splits
+    /// crosses a slow link, or a cluster with long timers splits. Then check that no operation needs the retry timer
     #[arg(long, conflicts_with_all = ["mistake", "rules", "baseline", "no_pauses", "recovery"])]
     waits: bool,
     /// Give all runs disks that take time, regions and bad links, and let leaders read with a lease

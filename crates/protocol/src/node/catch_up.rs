@@ -7,6 +7,7 @@ use alloc::sync::Arc;
 
 use crate::config::{ConfigEntry, Stage};
 use crate::durable::Left;
+use crate::edition::Correction;
 use crate::entries::Entries;
 use crate::io::{Output, Timer};
 use crate::log::{Entry, Log};
@@ -68,6 +69,10 @@ impl Node {
     /// Asks the next node, because there was no answer. Also asks again for the snapshots of a merge.
     pub(super) fn on_pull_due(&mut self, out: &mut Output) {
         self.request_missing_parts(out);
+        self.pull_from_next_member(out);
+    }
+
+    fn pull_from_next_member(&mut self, out: &mut Output) {
         let Some(pulling) = self.volatile.pulling else { return };
         let candidates = self.configuration().members.clone();
         let tries = pulling.tries + 1;
@@ -84,9 +89,20 @@ impl Node {
         self.set_retry_timer(Timer::Pull, out);
     }
 
+    /// The node that was asked cannot help. Asks the next one at once.
     pub(super) fn on_pull_unknown(&mut self, cluster: ClusterId, out: &mut Output) {
-        if self.cluster() == Some(cluster) && self.volatile.pulling.is_some() {
-            self.on_pull_due(out);
+        if self.cluster() != Some(cluster) || self.volatile.pulling.is_none() {
+            return;
+        }
+        self.on_pull_due(out);
+        if self.lacks(Correction::PullSkipsOwnTurn) {
+            return;
+        }
+        // The only member of a cluster has two turns in a row.
+        for _ in 0..2 {
+            if self.volatile.pulling.is_some_and(|pulling| pulling.from == self.id) {
+                self.pull_from_next_member(out);
+            }
         }
     }
 

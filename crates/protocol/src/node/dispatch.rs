@@ -44,10 +44,12 @@ impl Node {
         }
         let epoch = self.durable.at.epoch;
         let pulling = self.volatile.pulling;
+        self.keep_if_early_for_merge(message);
         self.on_message(message, out);
         if self.durable.at.epoch > epoch {
             self.pull_again_if_behind(message, pulling, out);
         }
+        self.handle_early_merge_messages(out);
         self.handle_early_request(out);
     }
 
@@ -65,6 +67,8 @@ impl Node {
             Timer::Merge => self.on_merge_due(out),
             Timer::LeaderAlive => self.volatile.hears_leader = false,
         }
+        // The only member of a cluster becomes its leader without any message.
+        self.handle_early_merge_messages(out);
     }
 
     pub(super) fn on_message(&mut self, message: &Message, out: &mut Output) {

@@ -9,6 +9,7 @@
 use alloc::boxed::Box;
 
 use crate::config::Stage;
+use crate::edition::Correction;
 use crate::io::{ClientReply, ClientResult, Output, Timer};
 use crate::log::Payload;
 use crate::message::{Body, Candidacy, NO_ROUND, VoteRefusal};
@@ -325,7 +326,12 @@ impl Node {
         self.volatile.role = Role::Follower { leader };
         for command in leading.into_iter().flat_map(|leading| leading.into_waiting_commands()) {
             let result = ClientResult::NotLeader { leader };
-            out.replies.push(ClientReply { client: command.client, seq: command.seq, result });
+            let reply = ClientReply { client: command.client, seq: command.seq, result };
+            if self.lacks(Correction::ReportTurnedAwayRequests) {
+                out.replies.push(reply);
+            } else {
+                self.reply(reply, out);
+            }
         }
     }
 

@@ -388,7 +388,7 @@ impl Node {
         }
     }
 
-    /// The node that was asked is not the leader of its cluster. Asks the leader that it names.
+    /// The node was not the leader of its cluster when it was asked. Asks the leader that it names.
     pub(super) fn on_merge_redirect(
         &mut self,
         from: NodeId,
@@ -403,7 +403,7 @@ impl Node {
         };
         coordination.contact.insert(cluster, leader);
         let done = coordination.yes.contains_key(&cluster) || coordination.aborted.is_some();
-        if !done && leader != from && coordination.redirected.insert(cluster) {
+        if !done && coordination.redirected.insert(cluster) {
             let plan = coordination.plan.clone();
             self.send(leader, Body::Prepare2PC { cluster, plan }, out);
         }

@@ -39,8 +39,7 @@ impl Node {
             return self.answer_for_former_cluster(from, cluster, txid, out);
         }
         if !self.is_leader() {
-            let leader = self.leader();
-            return self.send(from, Body::MergeRedirect { txid, cluster, leader }, out);
+            return self.redirect_to_leader(from, txid, cluster, out);
         }
         if matches!(&self.configuration().stage, Stage::MergePrepared(prepared) if prepared.txid == txid) {
             self.remember_coordinator(txid, from);
@@ -53,6 +52,11 @@ impl Node {
             }
             Err(reason) => self.vote_no(from, txid, cluster, reason, out),
         }
+    }
+
+    /// Tells the coordinator which node leads this cluster, as far as this node knows.
+    pub(super) fn redirect_to_leader(&self, to: NodeId, txid: TxId, cluster: ClusterId, out: &mut Output) {
+        self.send(to, Body::MergeRedirect { txid, cluster, leader: self.leader() }, out);
     }
 
     /// The request is for a cluster that has ended, or that this node has left. It votes no, or names the

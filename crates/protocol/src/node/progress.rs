@@ -3,10 +3,12 @@
 //! | State | What the leader sends | What ends the state |
 //! | --- | --- | --- |
 //! | probing | one message with entries at a time | a success that is not old, if the window is larger than 1 (pipelining) |
-//! | streaming | up to `window` messages, without waiting for answers | a refusal, or no answer since the last heartbeat |
+//! | streaming | up to `window` messages with entries, without waiting for answers | a refusal, or no answer since the last heartbeat |
 //! | installing | a snapshot, and heartbeats until it arrives | the follower has the snapshot (`send_snapshot`) |
 //!
 //! At first, the leader does not know where the two logs agree, so it probes. It also probes after each other state.
+
+use alloc::collections::VecDeque;
 
 use serde::Serialize;
 
@@ -26,14 +28,17 @@ pub enum FollowerState {
 }
 
 /// What a leader knows about the log of another node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 pub struct Progress {
     /// The next index to send to the node. In Figure 2: `nextIndex`.
     pub next: Index,
     /// The highest index up to which both logs are known to be the same. In Figure 2: `matchIndex`.
     pub matched: Index,
-    /// The number of messages without an answer. Heartbeats do not count while the leader probes.
+    /// The number of probes without an answer. Before edition 8, the messages of a leader that streams count here too.
     pub outstanding: u32,
+    /// While the leader streams: the last index of each message whose entries are not acknowledged yet.
+    #[serde(skip_serializing_if = "VecDeque::is_empty")]
+    pub in_flight: VecDeque<Index>,
     /// The state of the node. Before edition 5, it is never `Installing`.
     pub state: FollowerState,
     /// Whether the state is `Streaming`. This is for programs that were written before there was `state`.
@@ -64,6 +69,7 @@ impl Progress {
             next: last + 1,
             matched: NOTHING_MATCHED,
             outstanding: 0,
+            in_flight: VecDeque::new(),
             state: FollowerState::Probing,
             streaming: false,
             silent_beats: 0,
@@ -74,9 +80,12 @@ impl Progress {
         }
     }
 
-    pub(super) const fn enter(&mut self, state: FollowerState) {
+    pub(super) fn enter(&mut self, state: FollowerState) {
         self.state = state;
         self.streaming = self.is_streaming();
+        if !self.is_streaming() {
+            self.in_flight.clear();
+        }
     }
 
     pub(super) const fn is_streaming(&self) -> bool {
@@ -123,18 +132,19 @@ impl Progress {
         self.silent_beats = 0;
     }
 
-    /// Whether the leader may send another message before an answer arrives.
-    pub(super) const fn has_room(&self, window: u32) -> bool {
+    /// Whether the leader may send another message with entries before an answer arrives.
+    pub(super) fn has_room(&self, window: u32) -> bool {
+        let open = self.in_flight.len().saturating_add(self.outstanding as usize);
         match self.state {
-            FollowerState::Streaming if window > 1 => self.outstanding < window,
-            FollowerState::Streaming | FollowerState::Probing => self.outstanding == 0,
+            FollowerState::Streaming if window > 1 => open < window as usize,
+            FollowerState::Streaming | FollowerState::Probing => open == 0,
             FollowerState::Installing(_) => false,
         }
     }
 
     /// Whether the leader streams, and must wait for an answer before it sends more entries. A probe never fills the window,
     /// because to repeat it sends no further entries.
-    pub(super) const fn has_full_window(&self, window: u32) -> bool {
+    pub(super) fn has_full_window(&self, window: u32) -> bool {
         self.is_streaming() && !self.has_room(window)
     }
 
@@ -147,16 +157,27 @@ impl Progress {
         self.state == FollowerState::Probing && matched < self.acknowledged()
     }
 
-    /// The leader has sent a message with this number of entries.
-    pub(super) const fn sent(&mut self, entries: usize) {
-        self.outstanding = self.outstanding.saturating_add(1);
+    /// The leader has sent a message with this number of entries. A message without entries takes no room, or else reads and
+    /// heartbeats would delay the next entries.
+    pub(super) fn sent(&mut self, entries: usize) {
+        if entries == 0 {
+            return;
+        }
         if self.is_streaming() {
             self.next += entries as Index;
+            self.in_flight.push_back(self.next - 1);
+        } else {
+            self.wait_for_answer();
         }
     }
 
+    /// The leader sends no new entries until the node answers, or until the next heartbeat.
+    pub(super) const fn wait_for_answer(&mut self) {
+        self.outstanding = self.outstanding.saturating_add(1);
+    }
+
     /// A heartbeat is due. Messages that were not answered since the last one count as lost.
-    pub(super) const fn on_heartbeat(&mut self) {
+    pub(super) fn on_heartbeat(&mut self) {
         if self.silent_beats > 0 || !self.is_streaming() {
             self.probe();
         }
@@ -167,7 +188,7 @@ impl Progress {
     }
 
     /// Goes back to the last place where both logs are known to agree.
-    pub(super) const fn probe(&mut self) {
+    pub(super) fn probe(&mut self) {
         self.outstanding = 0;
         if self.is_streaming() {
             self.enter(FollowerState::Probing);
@@ -198,10 +219,11 @@ impl Progress {
         }
     }
 
-    /// Raises `matched` and `next`, and makes room for one message.
+    /// Raises `matched` and `next`, and makes room in place of the messages that are acknowledged now.
     pub(super) fn advance(&mut self, matched: Index, window: u32) {
         self.matched = self.matched.max(matched);
         self.next = self.next.max(self.matched + 1);
+        while self.in_flight.pop_front_if(|last| *last <= self.matched).is_some() {}
         self.outstanding = self.outstanding.saturating_sub(1);
         if self.is_streaming() && self.outstanding >= window && self.next == self.matched + 1 {
             // No entry is on its way. So the window is full of messages that were lost.
@@ -327,11 +349,25 @@ mod tests {
     }
 
     #[test]
-    fn lost_heartbeats_do_not_close_the_window_for_ever() {
+    fn only_messages_with_entries_take_room() {
+        let mut peer = Progress::new(4);
+        peer.accepted(4, 2);
+        peer.sent(1);
+        (0..3).for_each(|_| peer.sent(0));
+        assert!(peer.has_room(2));
+        peer.sent(2);
+        peer.accepted(4, 2);
+        assert!(!peer.has_room(2), "this answers a heartbeat");
+        peer.accepted(7, 2);
+        assert!(peer.in_flight.is_empty(), "the first answer was lost, or comes later");
+    }
+
+    #[test]
+    fn in_earlier_editions_lost_heartbeats_do_not_close_the_window_for_ever() {
         let mut peer = Progress::new(4);
         peer.accepted(4, 3);
-        (0..3).for_each(|_| peer.sent(0));
-        peer.sent(1);
+        (0..3).for_each(|_| peer.earlier_sent(0));
+        peer.earlier_sent(1);
         peer.accepted(5, 3);
         assert!(peer.has_room(3));
     }

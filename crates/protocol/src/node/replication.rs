@@ -128,6 +128,7 @@ impl Node {
 
     /// Sends at most this number of entries, from `nextIndex` on. If they are compacted, `peer` needs a snapshot.
     pub(super) fn send_entries(&mut self, peer: NodeId, most: u32, out: &mut Output) {
+        let counts_heartbeats = self.lacks(Correction::WindowCountsOnlyEntries);
         let Role::Leader(leading) = &mut self.volatile.role else { return };
         let Some(progress) = leading.progress.get_mut(&peer) else { return };
         if progress.sending().is_some() {
@@ -136,13 +137,14 @@ impl Node {
         let next = progress.next;
         let Some(previous) = self.durable.log.id(next.saturating_sub(1)) else {
             progress.enter(FollowerState::Probing);
-            progress.sent(0);
+            progress.wait_for_answer();
             return self.begin_snapshot_if_ready(peer, out);
         };
         let last = self.durable.log.last().index.min(previous.index + Index::from(most));
         let entries = self.durable.log.slice(next, last).cloned().collect::<Entries>();
-        // While the leader probes, only one message is open. A heartbeat must not take its place.
-        if !entries.is_empty() || progress.is_streaming() {
+        if counts_heartbeats && progress.is_streaming() {
+            progress.earlier_sent(entries.len());
+        } else {
             progress.sent(entries.len());
         }
         let round = leading.reads.round;

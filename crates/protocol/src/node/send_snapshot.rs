@@ -55,9 +55,9 @@ impl Node {
             self.end_installing(peer, NOTHING_MATCHED);
             return self.send_to_leaving_node(peer, out);
         }
-        let Some(&progress) = self.progress(peer) else { return };
+        let Some(progress) = self.progress(peer) else { return };
         let sending = progress.sending();
-        let waits = self.is_silent(&progress) || sending.is_some_and(|sending| sending.beats_left > 0);
+        let waits = self.is_silent(progress) || sending.is_some_and(|sending| sending.beats_left > 0);
         if waits && !self.makes(Mistake::SnapshotsForHeartbeats) {
             return self.send_heartbeat_beside_snapshot(peer, sending.map_or(0, |sending| sending.last), out);
         }

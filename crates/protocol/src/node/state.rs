@@ -103,7 +103,6 @@ pub struct Rare {
     /// The most entries that the leader has applied while one snapshot was on its way.
     pub slowest_snapshot: Index,
     /// What only a leader of the editions 1 to 4 notes.
-    #[serde(skip)]
     pub(super) earlier: EarlierSnapshots,
     /// The aborted merges of earlier leaders that every cluster has acknowledged to this leader.
     pub acknowledged: SmallSet<TxId>,
@@ -203,6 +202,9 @@ pub struct Volatile {
     /// The request with the latest epoch and term that arrived before the node was ready for it, after a split or a merge.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub early_request: Option<Box<Message>>,
+    /// The last message about a merge from each node, if it arrived before this node was ready for it.
+    #[serde(skip_serializing_if = "Table::is_empty")]
+    pub early_merge_messages: Table<NodeId, Message>,
 }
 
 /// The reads that wait until the leader has confirmed its leadership (dissertation, §6.4).

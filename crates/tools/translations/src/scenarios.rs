@@ -23,9 +23,10 @@ pub const LIBRARY: [&str; 9] = [
     "scenarios/runbooks",
     "lectures/scenes",
 ];
-pub const COURSE: [&str; 10] = [
+pub const COURSE: [&str; 11] = [
     "lessons",
     "lessons/edition-3",
+    "lessons/edition-7",
     "tasks",
     "levels",
     "levels/earlier",

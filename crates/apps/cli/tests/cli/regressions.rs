@@ -35,6 +35,25 @@ fn assert_fails_in_edition(name: &str, edition: &str) {
 }
 
 #[test]
+fn edition_8_corrects_its_faults_with_each_seed() {
+    for name in [
+        "a-freed-node-hears-too-early",
+        "a-merge-before-the-first-election",
+        "a-pull-waits-for-its-own-node",
+        "a-request-for-a-merge-snapshot-comes-early",
+        "reads-fill-the-window",
+    ] {
+        let file = format!("{}/tests/regressions/{name}.scenario", env!("CARGO_MANIFEST_DIR"));
+        let text = fs::read_to_string(file).expect("it can be read");
+        for seed in 1..=20 {
+            let scenario = parse(&text.replacen('\n', &format!("\nseed {seed}\n"), 1)).expect("it is valid");
+            assert!(play(&scenario).passed(), "{name}, seed {seed}");
+            assert!(!play(&scenario.in_edition(Edition::FLOW_CONTROL)).passed(), "{name}, seed {seed}");
+        }
+    }
+}
+
+#[test]
 #[ignore = "slow"]
 fn edition_7_corrects_its_faults_with_each_seed() {
     for name in [

@@ -5,10 +5,14 @@
 
 use recraft_history::settled::why_unsettled;
 use recraft_i18n::t;
+use recraft_protocol::config::{MergeDecision, Outcome, Stage};
+use recraft_protocol::io::Timer;
 use recraft_protocol::machine::Operation;
+use recraft_protocol::observation::{Observation, StepDown};
 use recraft_protocol::settings::{Settings, Timing};
 use recraft_protocol::types::ClientId;
 use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::event::What;
 use recraft_sim::rng::Rng;
 use recraft_sim::setup::LONGEST_US;
 use recraft_sim::world::World;
@@ -34,6 +38,12 @@ impl Explorer {
     /// Plays this phase. The run must have settled before, and have no faults.
     pub(super) fn operate_without_retries(&mut self) -> Progress {
         self.rng = Rng::new(self.run.setup.seed ^ SALT);
+        // Snapshots can still be on links that were slow.
+        let arrivals = self.world.flights().map(|flight| flight.due_us);
+        self.go_on_to(arrivals.max().unwrap_or(0));
+        if let Some(failure) = self.settle() {
+            return Err(failure);
+        }
         let usual = Settings { timing: Timing::default(), ..*self.world.settings() };
         let timing = Timing { retry_us: LONGEST_US, ..usual.timing };
         self.command(Command::SetSettings { settings: Settings { timing, ..usual } });
@@ -47,6 +57,7 @@ impl Explorer {
     /// Gives some commands, and waits until the run has settled. This must not take much longer than with the `usual` settings.
     fn compare_round(&mut self, usual: Settings) -> Progress {
         let twin = self.world.clone();
+        let round_began_us = twin.now_us();
         let given = self.run.commands.len();
         for _ in 0..self.rng.between(1, OPERATIONS_MAX) {
             if let Some(command) = self.some_operation() {
@@ -59,6 +70,9 @@ impl Explorer {
         if self.wait_to_settle(began_us + BY_CHANCE_US).is_none() {
             return Ok(());
         }
+        if self.has_lost_partner_in_merge(round_began_us) {
+            return self.retry_until_settled();
+        }
         let usual_us = time_to_settle(twin, usual, &self.run.commands[given..], began_us);
         let Some(what) = self.wait_to_settle(began_us + usual_us + BY_CHANCE_US) else { return Ok(()) };
         if !self.goes_on() {
@@ -68,6 +82,56 @@ impl Explorer {
             "the run waits for the retry timer, although no message was lost: {what}",
             what
         )))
+    }
+
+    /// Whether a merge since this time has relied on a node that could not help, as if it had crashed. Only a retry finds
+    /// another one. It is a leader that has stepped down before the outcome, or a new member that had no data yet.
+    fn has_lost_partner_in_merge(&self, since_us: u64) -> bool {
+        let is_undecided =
+            self.live_clusters().iter().any(|view| matches!(view.stage(), Stage::MergePrepared(_)));
+        let recorded = Self::recording(&self.run, self.goal, self.world.now_us()).world;
+        for event in recorded.events().filter(|event| event.at_us >= since_us) {
+            let What::Observed { observation, .. } = &event.what else { continue };
+            match observation {
+                Observation::SteppedDown { reason: StepDown::EpochEnded, .. } => {}
+                Observation::SteppedDown { led: true, .. } if is_undecided => return true,
+                Observation::MergeDecided { outcome: Outcome::Committed(decision), .. }
+                    if self.has_member_without_data(decision) =>
+                {
+                    return true;
+                }
+                _ => {}
+            }
+        }
+        false
+    }
+
+    /// Whether a member of an old cluster had not joined it when it ended.
+    fn has_member_without_data(&self, decision: &MergeDecision) -> bool {
+        decision.participants.iter().any(|old| {
+            old.members.iter().filter_map(|member| self.node(member)).any(|member| {
+                let has_moved_on = member.cluster().is_none_or(|cluster| cluster == decision.into);
+                has_moved_on && !member.durable().passed.contains_key(&old.cluster)
+            })
+        })
+    }
+
+    /// Lets the retry timers of all nodes run out, again and again, until the run has settled.
+    fn retry_until_settled(&mut self) -> Progress {
+        let until_us = self.world.now_us() + QUIET_LIMIT_US;
+        while let Some(what) = why_unsettled(&self.world) {
+            for node in self.world.everyone().iter() {
+                self.command(Command::FireTimer { node, timer: Timer::Pull });
+                self.command(Command::FireTimer { node, timer: Timer::Merge });
+            }
+            if !self.go_on_to(self.world.now_us() + LOOK_EVERY_US) {
+                return Err(self.why_it_stopped());
+            }
+            if self.world.now_us() > until_us {
+                return Err(Failure::Stuck(what));
+            }
+        }
+        Ok(())
     }
 
     /// Returns why the run has not settled by this time, or `None` as soon as it has.

@@ -1,13 +1,16 @@
 //! Tests how clients find the right node.
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::io::ClientResult;
 use recraft_protocol::machine::{Operation, Response};
 use recraft_protocol::observation::Observation;
+use recraft_protocol::settings::Reads;
 use recraft_protocol::types::{ClientId, NodeId, NodeSet};
 use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::command::{Command, CommandError};
 use recraft_sim::event::What;
 use recraft_sim::like::Like;
+use recraft_sim::setup::Setup;
 use recraft_sim::world::World;
 
 use crate::stage::{
@@ -172,5 +175,24 @@ fn a_client_returns_to_a_leader_after_a_lost_request() {
         order(&mut world, Command::Drop { flight });
         world.run_until(world.now_us() + 800_000);
         assert_eq!(answers(&world, 1), [Response::Done], "{size} nodes");
+    }
+}
+
+#[test]
+fn a_leader_that_steps_down_reports_the_reads_that_it_turns_away() {
+    for (edition, is_reported) in [(Edition::LATEST, true), (Edition::FLOW_CONTROL, false)] {
+        let mut setup = Setup { edition, ..Setup::one_cluster(3, 1) };
+        setup.settings.extensions.reads = Reads::ReadIndex;
+        setup.settings.extensions.check_quorum = true;
+        let mut world = World::new(setup);
+        settle(&mut world, 2 * SECOND);
+        let node = leader(&world, 1);
+        order(&mut world, Command::Partition { groups: vec![[node.0].into()] });
+        let operation = Operation::Get { key: "a".into() };
+        order(&mut world, Command::RequestAt { client: ClientId(1), node, operation });
+        crate::stage::step_until(&mut world, SECOND, |what| {
+            matches!(what, Observation::SteppedDown { led: true, .. })
+        });
+        assert_eq!(was_observed(&world, |what| matches!(what, Observation::ClientAnswered(_))), is_reported);
     }
 }

@@ -48,6 +48,17 @@ fn the_peak_in_flight_is_about_the_same_for_a_backlog_ten_times_as_long() {
 }
 
 #[test]
+#[ignore = "soak"]
+fn the_peak_in_flight_is_not_much_higher_than_in_edition_7() {
+    for backlog in [200, 2_000] {
+        let [before, now]: [usize; 2] = [Edition::FLOW_CONTROL, Edition::LATEST]
+            .map(|edition| (1..=20).map(|seed| peak_in_flight(edition, backlog, seed)).sum());
+        println!("{backlog} entries, mean of 20 seeds: {} instead of {}", now / 20, before / 20);
+        assert!(10 * now <= 11 * before);
+    }
+}
+
+#[test]
 #[ignore = "slow"]
 fn random_runs_notice_the_flood_of_edition_6() {
     let campaign = |edition| Campaign {

@@ -122,3 +122,16 @@ fn a_node_that_gets_entries_is_not_late() {
         assert_eq!((outcome.run.setup.settings.extensions.batch, outcome.failure), (1, None), "run {nth}");
     }
 }
+
+#[test]
+fn random_runs_notice_that_a_merge_of_edition_7_waits_for_the_retry_timer() {
+    let failure = |edition, nth| {
+        let knobs = Knobs { edition: Some(edition), waits: true, ..Knobs::default() };
+        Campaign { seed: 5, runs: 2, knobs }.explore(nth).failure
+    };
+    for nth in 0..2 {
+        let earlier = failure(Edition::FLOW_CONTROL, nth);
+        assert!(matches!(&earlier, Some(Failure::Late(what)) if what.contains("retry timer")), "{earlier:?}");
+        assert_eq!(failure(Edition::LATEST, nth), None);
+    }
+}

@@ -100,7 +100,7 @@ pub fn meaning(glyph: Glyph) -> &'static str {
         Glyph::Commit => t!("The merge is decided: it will take place."),
         Glyph::Abort => t!("The merge is decided: it will not take place."),
         Glyph::CommitAck => t!("The cluster has the outcome in its log."),
-        Glyph::MergeRedirect => t!("The node that was asked is not the leader of its cluster."),
+        Glyph::MergeRedirect => t!("The node was not the leader of its cluster when it was asked."),
         Glyph::Query => t!("A prepared cluster asks how the merge was decided."),
         Glyph::PullPart => t!("A node of the merged cluster asks for the snapshot of another cluster."),
         Glyph::HoldsAll => t!("The sender has the snapshots of all merging clusters."),

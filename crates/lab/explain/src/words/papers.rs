@@ -156,7 +156,7 @@ impl Rpc {
                     "A former member has installed a snapshot, but needs its earlier entries before it acknowledges any."
                 )
             }
-            Self::MergeRedirect => t!("The node that was asked is not the leader of its cluster."),
+            Self::MergeRedirect => t!("The node was not the leader of its cluster when it was asked."),
             Self::QueryOutcome => t!("A prepared cluster asks how the merge was decided."),
             Self::PullSnapshot => {
                 t!("A node of the merged cluster asks for the snapshot of another cluster.")

@@ -17,13 +17,13 @@ impl Node {
         let next = progress.next;
         let Some(previous) = self.durable.log.id(next.saturating_sub(1)) else {
             progress.enter(FollowerState::Probing);
-            progress.sent(0);
+            progress.wait_for_answer();
             return self.earlier_send_snapshot(peer, out);
         };
         let last = self.durable.log.last().index.min(next + batch - 1);
         let entries = self.durable.log.slice(next, last).cloned().collect::<Entries>();
         if !entries.is_empty() || progress.is_streaming() || counts_heartbeats {
-            progress.sent(entries.len());
+            progress.earlier_sent(entries.len());
         }
         let round = leading.reads.round;
         let membership = progress.membership;
@@ -112,6 +112,14 @@ impl Node {
 }
 
 impl Progress {
+    /// Each message takes room until any answer arrives, even a message without entries.
+    pub(in crate::node) const fn earlier_sent(&mut self, entries: usize) {
+        self.wait_for_answer();
+        if self.is_streaming() {
+            self.next += entries as Index;
+        }
+    }
+
     /// If the node has acknowledged `at`, the refusal is probably older than the acknowledgement. To believe it would cost a
     /// snapshot. So the leader asks again, and believes a second refusal. Returns whether it asks again.
     fn doubts_refusal(&mut self, at: Index, try_after: Index, base: Index) -> bool {

@@ -5,6 +5,8 @@
 
 use alloc::sync::Arc;
 
+use serde::Serialize;
+
 use crate::edition::Correction;
 use crate::io::Output;
 use crate::message::NOTHING_MATCHED;
@@ -20,7 +22,7 @@ use crate::types::{Index, LogId, NodeId};
 const KEPT_ENTRIES: Index = 800;
 
 /// What a leader notes about the snapshots of its followers.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 pub(in crate::node) struct EarlierSnapshots {
     /// The snapshots on their way, by the node that receives them.
     pub(super) sending: Table<NodeId, Sending>,

@@ -164,7 +164,7 @@ fn deleting_boundary_data_early_leaves_a_node_behind_forever() {
     let scope = worlds::with_mistake(worlds::split_of_two(), Mistake::DropBoundaryEarly);
     let trace = search(scope.clone(), STATES_MAX).expect("it is found");
     let property = trace.breach.property;
-    assert_eq!((property, trace.actions.len()), (Property::NothingLost, 10), "{trace}");
+    assert_eq!((property, trace.actions.len()), (Property::NothingLost, 28), "{trace}");
     let mut run = trace.run(&scope).expect("the simulated world can be led along this way");
     let end_us = run.last_command_us() + QUIET_US;
     assert!(why_unsettled(&run.play(end_us)).is_some(), "everybody has come across after\n{trace}");
