@@ -117,7 +117,7 @@ impl Design {
             _ if quantity == self.quantity => true,
             Quantity::TimeUntil => self.until.is_some(),
             Quantity::LongestGap | Quantity::Latency50 | Quantity::Latency99 => self.has_clients,
-            Quantity::WithoutLeader | Quantity::Elections => true,
+            Quantity::Downtime | Quantity::WithoutLeader | Quantity::Elections => true,
         }
     }
 

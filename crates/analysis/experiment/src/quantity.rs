@@ -12,6 +12,7 @@ impl Design {
         match quantity {
             Quantity::LongestGap => t!("Longest gap").into(),
             Quantity::TimeUntil => self.until.as_ref().map_or_default(|until| until.title.clone()),
+            Quantity::Downtime => t!(in "lane": "Downtime").into(),
             Quantity::WithoutLeader => t!("Without a leader").into(),
             Quantity::Elections => t!(in "measure": "Elections").into(),
             Quantity::Latency50 => t!("Median latency").into(),
@@ -26,6 +27,7 @@ pub(crate) fn meaning(quantity: Quantity) -> &'static str {
             t!("A gap is a time in which clients wait for some keys, and get no response.")
         }
         Quantity::TimeUntil => t!("The time counts from the start of the measurement."),
+        Quantity::Downtime => t!("Downtime is the total time in which some keys cannot be written."),
         Quantity::WithoutLeader => {
             t!("This is the total time in which some keys have no leader that can commit.")
         }

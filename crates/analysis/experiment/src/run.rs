@@ -169,6 +169,7 @@ impl FinishedRun {
             let figures = measured.figures;
             let values = Quantity::ALL.map(|quantity| match (quantity, measured.until) {
                 (Quantity::LongestGap, _) => time(figures.longest_gap),
+                (Quantity::Downtime, _) => time(Some(figures.downtime)),
                 (Quantity::WithoutLeader, _) => time(Some(figures.without_leader)),
                 (Quantity::Elections, _) => Value::Is(figures.elections),
                 (Quantity::Latency50, _) => time(figures.latency_50),

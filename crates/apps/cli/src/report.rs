@@ -70,6 +70,7 @@ struct FiguresJson {
     from_us: u64,
     until_us: u64,
     longest_gap_us: Option<u64>,
+    downtime_us: u64,
     without_leader_us: u64,
     elections: u64,
     requests: u64,
@@ -211,6 +212,7 @@ fn figures_json(figures: Figures) -> FiguresJson {
         from_us,
         until_us,
         longest_gap,
+        downtime,
         without_leader,
         elections,
         requests,
@@ -219,6 +221,7 @@ fn figures_json(figures: Figures) -> FiguresJson {
     } = figures;
     let times = [
         (Quantity::LongestGap, longest_gap),
+        (Quantity::Downtime, Some(downtime)),
         (Quantity::WithoutLeader, Some(without_leader)),
         (Quantity::Latency50, latency_50),
         (Quantity::Latency99, latency_99),
@@ -228,6 +231,7 @@ fn figures_json(figures: Figures) -> FiguresJson {
         from_us,
         until_us,
         longest_gap_us: longest_gap.map(|time| time.us),
+        downtime_us: downtime.us,
         without_leader_us: without_leader.us,
         elections,
         requests,

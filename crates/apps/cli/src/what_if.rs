@@ -50,6 +50,7 @@ enum Measure {
     Latency50,
     #[value(name = "latency-99")]
     Latency99,
+    Downtime,
 }
 
 pub(crate) fn run(options: &Options) -> Result<Verdict, String> {

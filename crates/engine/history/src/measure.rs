@@ -1,4 +1,4 @@
-//! Measures what clients get from a run: gaps, the time without a leader, elections, latency and throughput.
+//! Measures what clients get from a run: gaps, downtime, the time without a leader, elections, latency and throughput.
 //!
 //! Only the [`Meter`] looks at the world. It notes each request, and gives the exact [`Figures`] for any part of the run.
 //! Experiments, the charts of the page and the command line all use it, so they agree.
@@ -8,6 +8,7 @@
 mod faults;
 mod latencies;
 mod meter;
+mod outages;
 mod series;
 mod stretches;
 

@@ -60,11 +60,15 @@ fn columns(design: &Design, dot: &Dot) -> Columns<Cell> {
         ("applied", Cell::Bool(dot.has_applied())),
         ("violated", Cell::Bool(dot.is_violated)),
     ];
-    columns.extend(Quantity::ALL.map(|quantity| (quantity.key(), Cell::of(dot.value(quantity)))));
+    // Programs may count the columns, so those of later versions come last.
+    let [first @ .., downtime] =
+        Quantity::ALL.map(|quantity| (quantity.key(), Cell::of(dot.value(quantity))));
+    columns.extend(first);
     columns.extend([
         ("silent_wait_us", if dot.has_applied() { Cell::Number(dot.silent_wait_us) } else { Cell::Empty }),
         ("no_leader_before_fault", Cell::Bool(dot.had_no_leader)),
         ("why_not_applied", dot.impossible.as_ref().map(Impossible::words).map_or(Cell::Empty, Cell::Text)),
+        downtime,
     ]);
     Columns(columns)
 }

@@ -84,7 +84,24 @@ fn an_opened_run_has_the_value_of_its_dot() {
         let figures = Meter::of(&replay.run, from_us + 4_000_000).between(from_us, from_us + 2_000_000);
         assert_eq!(dot.value(Quantity::LongestGap), Some(Value::Is(figures.longest_gap.unwrap().us)));
         assert_eq!(dot.value(Quantity::WithoutLeader), Some(Value::Is(figures.without_leader.us)));
+        assert_eq!(dot.value(Quantity::Downtime), Some(Value::Is(figures.downtime.us)));
     }
+}
+
+/// The leader holds writes back from its request to the follower until this one has won: three messages of 10 ms.
+#[test]
+fn a_downtime_counts_to_its_end_although_the_leader_still_works_when_the_window_closes() {
+    let transfer = |within| {
+        let text = format!(
+            "recraft scenario 1\nnodes 3\nset transfer on, latency 10ms\nn1 times out\nuntil everything is settled\n\
+             measure downtime within {within}\ntransfer leadership of c1 to n2\n"
+        );
+        let dot = read(&text).play(0, 0, || false).unwrap();
+        [Quantity::Downtime, Quantity::WithoutLeader].map(|quantity| dot.value(quantity).unwrap())
+    };
+    assert_eq!(transfer("1s"), [Value::Is(30_000), Value::Is(10_000)]);
+    assert_eq!(transfer("16ms"), [Value::Is(30_000), Value::Is(0)]);
+    assert_eq!(transfer("14ms"), [Value::Never, Value::Is(0)]);
 }
 
 #[test]
@@ -172,7 +189,7 @@ fn figures_are_nearest_ranks_of_the_seeds_that_all_rows_have() {
     );
     assert!(
         write(&design, &results, Quantity::LongestGap, Format::Csv)
-            .ends_with("\"any two nodes\",100,true,false,never,never,never,never,never,never,0,false,\n")
+            .ends_with("\"any two nodes\",100,true,false,never,never,never,never,never,never,0,false,,never\n")
     );
 }
 

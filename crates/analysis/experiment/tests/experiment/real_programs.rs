@@ -152,7 +152,7 @@ fn the_picture_explains_its_rows_and_only_runs_with_clients_speak_of_them() {
     assert!(!caption.contains("clients"), "{caption}");
     let measured: Vec<Quantity> =
         Quantity::ALL.into_iter().filter(|quantity| design.measures(*quantity)).collect();
-    assert_eq!(measured, [Quantity::WithoutLeader, Quantity::Elections]);
+    assert_eq!(measured, [Quantity::WithoutLeader, Quantity::Elections, Quantity::Downtime]);
 
     let with_clients = form(&format!("{plain}k1 puts x = 1\n")).design;
     assert!(

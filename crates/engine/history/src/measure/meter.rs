@@ -1,14 +1,15 @@
-//! Exact figures for any part of a run: the longest gap, the time without a leader, the elections, and the latency.
+//! Exact figures for any part of a run: the longest gap, downtime, the time without a leader, elections and latency.
 //!
 //! - **Gap.** The keys are cut into pieces at every border that a cluster has had. A gap lasts while a request waits for
 //!   a piece, and no request for this piece gets a response. It continues across a split or a merge.
+//! - **Downtime** is the time in which [some keys cannot be written](recraft_sim::downtime), as in the lanes.
 //! - **Without a leader** is the time in which some cluster has no leader that can commit an entry.
 //! - **Elections** are those that a node has won.
 //! - **Latency** counts from the first attempt of a request. Requests without a response rank last.
 //!
-//! The start of a run is no outage. Gaps count from the first response for their piece, and the time without a leader
-//! from the first moment at which all clusters have one. If a [fault](recraft_sim::command::Command::disturbs) comes
-//! earlier, both count from there.
+//! The start of a run is no outage. Gaps count from the first response for their piece, and the other times from the first
+//! moment at which all clusters have a leader. If a [fault](recraft_sim::command::Command::disturbs) comes earlier, they all
+//! count from there.
 //!
 //! A [`Meter`] looks at the state of the world after each step. So it needs no record of events.
 
@@ -20,6 +21,7 @@ use recraft_sim::server::Server;
 use recraft_sim::world::World;
 use serde::Serialize;
 
+use super::outages::{Outages, after_start};
 use super::stretches::{Stretch, Stretches};
 
 /// A duration that may not be over.
@@ -37,6 +39,7 @@ pub struct Figures {
     pub until_us: u64,
     /// `None` if no client has waited.
     pub longest_gap: Option<Lasted>,
+    pub downtime: Lasted,
     pub without_leader: Lasted,
     pub elections: u64,
     /// The requests that began in this part.
@@ -97,9 +100,8 @@ pub struct Meter {
     gaps: Stretches,
     /// Those that have a response, each with its key.
     requests: Stretches<Key>,
-    leaderless: Stretches,
-    leaderless_since_us: Option<u64>,
-    has_had_leaders: bool,
+    leaderless: Outages,
+    downtimes: Outages,
     elections_us: Vec<u64>,
 }
 
@@ -114,9 +116,8 @@ impl Default for Meter {
             pieces: vec![Piece::default()],
             gaps: Stretches::new(),
             requests: Stretches::new(),
-            leaderless: Stretches::new(),
-            leaderless_since_us: Some(0),
-            has_had_leaders: false,
+            leaderless: Outages::new(),
+            downtimes: Outages::new(),
             elections_us: Vec::new(),
         }
     }
@@ -162,7 +163,7 @@ impl Meter {
     /// Whether each cluster has a leader that can commit.
     #[must_use]
     pub const fn has_leaders(&self) -> bool {
-        self.leaderless_since_us.is_none()
+        !self.leaderless.is_open_before(u64::MAX)
     }
 
     fn look_at_clusters(&mut self, world: &World) {
@@ -175,19 +176,9 @@ impl Meter {
                 self.cut_at(end);
             }
         }
-        if !world.lineage().live().all(|record| has_working_leader(world, record.cluster)) {
-            self.leaderless_since_us.get_or_insert(self.now_us);
-        } else if let Some(since_us) = self.leaderless_since_us.take() {
-            if let Some(from_us) = self.after_start(since_us, self.has_had_leaders) {
-                self.leaderless.push(from_us, self.now_us, ());
-            }
-            self.has_had_leaders = true;
-        }
-    }
-
-    /// When an outage that began at this time starts to count. `None` if it is only the start of the run.
-    fn after_start(&self, since_us: u64, has_started: bool) -> Option<u64> {
-        if has_started { Some(since_us) } else { self.disturbed_us.map(|us| us.max(since_us)) }
+        let has_leaders = world.lineage().live().all(|record| has_working_leader(world, record.cluster));
+        self.leaderless.note(!has_leaders, self.now_us, self.disturbed_us);
+        self.downtimes.note(world.has_downtime(), self.now_us, self.disturbed_us);
     }
 
     fn piece_of(&self, key: &str) -> usize {
@@ -241,7 +232,9 @@ impl Meter {
         let place = self.piece_of(&request.key);
         self.requests.push(request.since_us, self.now_us, request.key);
         let Piece { since_us, has_served, .. } = self.pieces[place];
-        if let Some(from_us) = since_us.and_then(|since_us| self.after_start(since_us, has_served)) {
+        if let Some(from_us) =
+            since_us.and_then(|since_us| after_start(since_us, has_served, self.disturbed_us))
+        {
             self.gaps.push(from_us, self.now_us, ());
         }
         let piece = &mut self.pieces[place];
@@ -274,8 +267,23 @@ impl Meter {
     /// Whether a request, a gap or a time without a leader has begun before this time, and is not over yet.
     #[must_use]
     pub fn is_open_before(&self, until_us: u64) -> bool {
-        let asked_us = self.open_requests().map(|request| request.since_us);
-        asked_us.chain(self.leaderless_since_us).any(|since_us| since_us < until_us)
+        self.leaderless.is_open_before(until_us)
+            || self.open_requests().any(|request| request.since_us < until_us)
+    }
+
+    /// The downtime from one time up to another. If it has not ended in `world`, a copy plays on until it has, but not beyond
+    /// `limit_us`. So this measure never makes a run longer.
+    #[must_use]
+    pub fn whole_downtime(&self, world: &World, from_us: u64, until_us: u64, limit_us: u64) -> Lasted {
+        let mut downtimes = self.downtimes.clone();
+        if world.now_us() < limit_us && downtimes.is_open_before(until_us) {
+            let mut world = world.clone();
+            while world.has_downtime() && world.next_event_us().is_some_and(|due_us| due_us <= limit_us) {
+                world.step();
+            }
+            downtimes.note(world.has_downtime(), world.now_us(), self.disturbed_us);
+        }
+        downtimes.total(from_us, until_us, limit_us)
     }
 
     /// The figures from one time up to another, as far as they are known.
@@ -289,14 +297,6 @@ impl Meter {
         let open_gaps = self.pieces.iter().filter_map(|piece| piece.since_us).filter(|&us| us < until_us);
         let longest_gap = gaps.chain(open_gaps.map(open)).max();
 
-        let mut without_leader = match self.leaderless_since_us {
-            Some(since_us) if since_us < until_us => open(since_us),
-            _ => over(0),
-        };
-        for stretch in self.leaderless.touching(from_us, until_us) {
-            without_leader.us += stretch.us_after(from_us);
-        }
-
         let answered = self.answered_between(from_us, until_us).map(|request| over(request.us()));
         let asked_us = self.open_requests().map(|request| request.since_us);
         let waiting = asked_us.filter(|us| (from_us..until_us).contains(us)).map(open);
@@ -307,7 +307,8 @@ impl Meter {
             from_us,
             until_us,
             longest_gap,
-            without_leader,
+            downtime: self.downtimes.total(from_us, until_us, self.now_us),
+            without_leader: self.leaderless.total(from_us, until_us, self.now_us),
             elections: self.elections_us.iter().filter(|&&us| us > from_us && us <= until_us).count() as u64,
             requests: latencies.len() as u64,
             latency_50: quantile(&latencies, 50),

@@ -2,10 +2,11 @@
 
 use std::ops::Range;
 
+use recraft_history::measure::Meter;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, NodeId};
 use recraft_sim::command::{Command, TimedCommand};
-use recraft_sim::downtime::{pieces, stretches_of};
+use recraft_sim::downtime::{Total, pieces, stretches_of};
 use recraft_sim::environment::Change;
 use recraft_sim::event::What;
 use recraft_sim::presets::Preset;
@@ -160,4 +161,19 @@ fn outside_a_downtime_the_leader_carries_out_a_write_at_once() {
         }
     }
     assert!(checked > 10, "{checked}");
+}
+
+#[test]
+fn the_meter_of_experiments_counts_the_downtime_of_the_lanes() {
+    let mut with_downtime = 0;
+    for (run, end_us) in random_runs(8) {
+        let history = played(&run, end_us);
+        let tracks = history.branch().tracks();
+        let Some(from_us) = history.world().first_disturbed_us() else { continue };
+        let shown = Total::of(&tracks.downtimes(&(from_us..end_us)), end_us);
+        let measured = Meter::of(&run, end_us).between(from_us, end_us).downtime;
+        assert_eq!(measured.us, shown.us, "seed {}", run.setup.seed);
+        with_downtime += usize::from(shown.us > 0);
+    }
+    assert!(with_downtime > 2);
 }

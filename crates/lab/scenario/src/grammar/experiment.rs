@@ -17,6 +17,8 @@ pub(super) fn measure(line: &mut Line<'_>) -> Read<Instruction> {
     let mut until = None;
     let quantity = if has(line, "longest gap") {
         Quantity::LongestGap
+    } else if has(line, "downtime") {
+        Quantity::Downtime
     } else if has(line, "time without a leader") {
         Quantity::WithoutLeader
     } else if has(line, "elections") {

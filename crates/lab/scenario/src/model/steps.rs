@@ -90,16 +90,18 @@ pub enum Quantity {
     Elections,
     Latency50,
     Latency99,
+    Downtime,
 }
 
 impl Quantity {
-    pub const ALL: [Self; 6] = [
+    pub const ALL: [Self; 7] = [
         Self::LongestGap,
         Self::TimeUntil,
         Self::WithoutLeader,
         Self::Elections,
         Self::Latency50,
         Self::Latency99,
+        Self::Downtime,
     ];
 
     /// Its name for programs. Times are in microseconds.
@@ -112,8 +114,17 @@ impl Quantity {
             Self::Elections => "elections",
             Self::Latency50 => "latency_50_us",
             Self::Latency99 => "latency_99_us",
+            Self::Downtime => "downtime_us",
         }
     }
 }
 
-codec_of_choice!(Quantity { 0 => LongestGap, 1 => TimeUntil, 2 => WithoutLeader, 3 => Elections, 4 => Latency50, 5 => Latency99 });
+codec_of_choice!(Quantity {
+    0 => LongestGap,
+    1 => TimeUntil,
+    2 => WithoutLeader,
+    3 => Elections,
+    4 => Latency50,
+    5 => Latency99,
+    6 => Downtime,
+});

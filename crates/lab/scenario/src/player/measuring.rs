@@ -167,7 +167,10 @@ impl<'a> Player<'a> {
         self.pass(window.until_us(), |_| false).ok()?;
         let is_open = |meter: &Meter| meter.is_open_before(window.until_us());
         self.pass(window.closes_us(), |player| !player.meter.as_deref().is_some_and(is_open)).ok()?;
-        let figures = self.meter.as_ref()?.between(window.from.at_us, window.until_us());
+        let meter = self.meter.as_ref()?;
+        let from_us = window.from.at_us;
+        let downtime = meter.whole_downtime(&self.world, from_us, window.until_us(), window.closes_us());
+        let figures = Figures { downtime, ..meter.between(from_us, window.until_us()) };
         Some(Measured { from: window.from, figures, until, silent_wait_us: self.silence.longest_us() })
     }
 }
