@@ -6,6 +6,8 @@
  */
 export type Request =
   | ({ type: "load"; ms?: number; play?: boolean } & What)
+  /** Plays a scenario in the edition of the protocol for which it was written. The element does this for the scenario of a film. */
+  | { type: "load"; code: string; edition: number; ms?: number; play?: boolean }
   /** Continues a run from the message `memento` of a frame. The element does this after the page has moved it. */
   | { type: "load"; memento: string; play?: boolean }
   | { type: "play"; speed?: number }

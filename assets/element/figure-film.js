@@ -65,6 +65,11 @@ export class FigureFilm {
     return this.#player?.stop.step ?? this.resumeStep;
   }
 
+  /** The edition of the protocol in which the film was drawn. The lab must play the same one. */
+  get edition() {
+    return this.#player?.film.edition;
+  }
+
   get progress() {
     return this.#player.progress;
   }
@@ -109,6 +114,7 @@ export class FigureFilm {
   addUrlOptions(query) {
     const { film, stageHeight } = this.#player;
     query.set("lang", film.language);
+    query.set("edition", String(film.edition));
     query.set("film", [film.width, film.height, stageHeight, heightOfFilm(this.#element) - BORDERS].join("-"));
   }
 
@@ -241,9 +247,15 @@ export class FigureFilm {
       state = await send({ type: "step", to: stop.step });
     } while (player.isMoving || stop !== player.stop);
     if (player !== this.#player) return;
-    if (state.hash !== stop.hash) console.warn("recraft-lab: The film is from another version of the lab. Draw it again.", this.#element);
+    const isSameRun = state.hash === stop.hash;
+    if (!isSameRun) {
+      // The lab must not seem to continue the film, so it shows its own run from the beginning.
+      console.warn("recraft-lab: The film is from another version of the lab. Draw it again.", this.#element);
+      await send({ type: "step", to: player.film.stops[0].step });
+      if (player !== this.#player) return;
+    }
     this.#fadeToLab();
-    if (player.wantsNext) await send({ type: "step", to: "caption" });
+    if (isSameRun && player.wantsNext) await send({ type: "step", to: "caption" });
   }
 
   #fadeToLab() {

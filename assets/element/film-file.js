@@ -12,12 +12,14 @@
  *   next: string, isLong?: boolean, isLast?: boolean, needsProgram?: "here" | "next", yourMove?: { how: Sign | null, targets: Target[] }, outline: string[] }} Stop
  */
 /**
- * @typedef {{ fingerprint: number, language: string, languageTag: string, direction: string, title: string, width: number, height: number,
+ * @typedef {{ fingerprint: number, edition: number, language: string, languageTag: string, direction: string, title: string, width: number, height: number,
  *   fonts: string, ground: Colour, colours: Record<string, Colour>, firstStep: number, startStep: number, pages?: number, stops: Stop[],
  *   reels: Shape[], words: Record<"back" | "skip" | "change" | "loading" | "failed" | "ready" | "learned" | "outline" | "yourMove", string> }} Film
  */
 
 const FILM_VERSION = 1;
+/** The edition of a film that does not name one: the last edition before films did. */
+const UNRECORDED_EDITION = 7;
 /** After this time, the figure stops waiting for its film. */
 const FILM_PATIENCE_MS = 15_000;
 /** Below this width of the stage, a figure has the layout for phones. */
@@ -66,6 +68,7 @@ export const fetchFilm = async (address) => {
   if (!metadata) throw new Error("it is no film");
   const film = JSON.parse(metadata.textContent);
   if (film.version !== FILM_VERSION) throw new Error("it is from a later version of the lab");
+  film.edition ??= UNRECORDED_EDITION;
   film.reels = [...file.querySelectorAll("defs > g")].map(readShape);
   if (film.reels.length === 0 || film.reels.length !== film.stops.length) throw new Error("it is incomplete");
   return film;

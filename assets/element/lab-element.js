@@ -50,6 +50,7 @@ export class RecraftLab extends BaseElement {
     connection: () => this.#connection,
     send: (message) => this.#send(message),
     showsFilm: () => this.#showsFilm,
+    filmEdition: () => this.#film.edition,
     showFrame: () => this.#showFrame(),
     onChange: () => this.#deck.update(),
     onFailure: (problem) => this.#fail(problem),

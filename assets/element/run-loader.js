@@ -14,6 +14,7 @@ import { hasCaptions, hasOwnRun, inlineCode } from "./run.js";
  * @property {() => FrameConnection | null} connection
  * @property {(message: object) => Promise<any>} send
  * @property {() => boolean} showsFilm
+ * @property {() => number | undefined} filmEdition
  * @property {() => void} showFrame
  * @property {() => void} onChange
  * @property {(problem: Problem) => void} onFailure
@@ -144,7 +145,7 @@ export class RunLoader {
 
   async #openRun() {
     const element = this.#element;
-    const { send, showsFilm, showFrame } = this.#owner;
+    const { send, showsFilm, filmEdition, showFrame } = this.#owner;
     const connection = this.#owner.connection();
     const point = this.resumePoint;
     const playsOn = point?.isPlaying;
@@ -162,7 +163,7 @@ export class RunLoader {
       connection?.signal.throwIfAborted();
       // A film proves that the text is the one that its author has written.
       if (!showsFilm()) checkMarkup(run.code);
-      await send({ type: "load", ...run, ms, play: playsOn ?? (autoplays || flag(element, "play") !== null) });
+      await send({ type: "load", ...run, edition: filmEdition(), ms, play: playsOn ?? (autoplays || flag(element, "play") !== null) });
       showFrame();
     } else {
       const link = element.getAttribute("link");

@@ -142,7 +142,8 @@ impl App {
     /// loaded.
     pub fn open_named(&mut self, name: &str) -> Result<(), String> {
         let page = &mut self.page;
-        if page.open_library(name) {
+        if page.open_library_in(name, self.course.edition) {
+            self.course.edition = None;
             return Ok(());
         }
         if page.library.lesson(name).is_some() {

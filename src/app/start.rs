@@ -297,7 +297,7 @@ impl App {
     /// Opens the scenario that a link asks for.
     fn open_scenario_of(&mut self, start: &Start) {
         let Some(name) = &start.story else { return };
-        if self.page.open_library(name) {
+        if self.page.open_library_in(name, start.edition) {
             self.page.places.logs = start.logs;
             if self.page.embedded.is_some() && start.play {
                 self.page.session.pass_captions();
@@ -306,6 +306,7 @@ impl App {
         } else {
             self.page.awaits_run = true;
             self.course.seed = start.seed;
+            self.course.edition = start.edition;
             self.update_lessons(LessonsMsg::OpenNamed(name.clone()));
         }
         self.refresh();

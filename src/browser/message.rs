@@ -3,9 +3,9 @@
 
 pub const VERSION: u32 = 1;
 /// The fields that messages may have; the adapter reads no others.
-pub const FIELDS: [&str; 18] = [
+pub const FIELDS: [&str; 19] = [
     "recraft", "id", "type", "preset", "story", "scenario", "code", "link", "trace", "seed", "speed", "ms",
-    "play", "to", "line", "level", "theme", "memento",
+    "play", "to", "line", "level", "theme", "memento", "edition",
 ];
 /// The longest string in a message. A scenario has about a tenth of this length.
 pub const TEXT_MAX: u32 = 1 << 16;

@@ -99,7 +99,14 @@ impl Page {
 
     /// Opens a scenario of the library at its beginning. Returns whether there is one with this name.
     pub fn open_library(&mut self, name: &str) -> bool {
-        scenario(name).map(|entry| self.open(Opening::Library(entry))).is_some()
+        self.open_library_in(name, None)
+    }
+
+    /// The same in an edition of the protocol. Without one, it is the latest.
+    pub fn open_library_in(&mut self, name: &str, edition: Option<Edition>) -> bool {
+        let Some(entry) = scenario(name) else { return false };
+        self.open(Opening::Library(entry.as_played(edition.unwrap_or_default(), 0)));
+        true
     }
 
     /// Opens the page of the rulebook. The run of a line needs the library.

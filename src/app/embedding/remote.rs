@@ -275,8 +275,8 @@ impl App {
     fn load(&mut self, what: What, waits: Waits) -> Result<bool, Refusal> {
         let then = waits.then;
         match what {
-            What::Scenario(text) => {
-                return self.ask_worker(&Request::Play { text, edition: None }, waits);
+            What::Scenario(text, edition) => {
+                return self.ask_worker(&Request::Play { text, edition }, waits);
             }
             What::Link { fragment, arrival } => {
                 self.open_for(waits, &fragment, arrival);

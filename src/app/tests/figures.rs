@@ -1,5 +1,6 @@
 //! What a reader and an embedding page can do with a figure.
 
+use recraft_protocol::edition::Edition;
 use recraft_protocol::types::NodeId;
 
 use super::lab::Lab;
@@ -84,5 +85,19 @@ fn a_loaded_query_opens_the_same_run_as_the_url_of_a_frame() {
         load(&mut lab, "link", &format!("https://lab.example/?{query}"));
         assert_eq!(lab.session().run(), expected.session().run(), "{query}");
         assert_eq!(lab.session().history().moment(), expected.session().history().moment(), "{query}");
+    }
+}
+
+/// The element adds this option for a film.
+#[test]
+fn a_figure_plays_the_edition_of_its_url() {
+    for run in
+        ["scenario=merge", "scenario=chapter-6", "lesson=chapter-6", "lesson=18-when-the-coordinator-dies"]
+    {
+        for (option, edition) in [("&edition=7", Edition::FLOW_CONTROL), ("", Edition::LATEST)] {
+            let lab = Lab::open(&format!("embed?{run}{option}"));
+            assert!(lab.session().has_lesson(), "{run}{option}");
+            assert_eq!(lab.session().edition(), edition, "{run}{option}");
+        }
     }
 }

@@ -202,8 +202,8 @@ impl Course {
     }
 
     /// A story continues where the reader stopped. Homework never continues after a question without an answer.
-    fn begin_story(&self, name: &str, page: &mut Page, works: &[Work]) {
-        if !page.open_library(name) || page.embedded.is_some() {
+    fn begin_story(&mut self, name: &str, page: &mut Page, works: &[Work]) {
+        if !page.open_library_in(name, self.edition.take()) || page.embedded.is_some() {
             return;
         }
         let mut place = self.progress.place(name);

@@ -15,6 +15,7 @@ use std::collections::BTreeMap;
 
 use recraft_i18n::xml::escape;
 use recraft_i18n::{direction, language, language_tag, t};
+use recraft_protocol::edition::Edition;
 use recraft_scene::animate::Colours;
 use recraft_scene::palette::Ink;
 use recraft_scene::scene::Scene;
@@ -53,6 +54,8 @@ enum Reels {
 struct Metadata<'a> {
     version: u32,
     fingerprint: u32,
+    /// The lab plays the same edition when it takes over, even if it has a later one by then.
+    edition: Edition,
     /// The lab gets the same language when it takes over.
     language: &'static str,
     language_tag: &'static str,
@@ -122,6 +125,7 @@ impl Film {
         let metadata = Metadata {
             version: VERSION,
             fingerprint: story.options.fingerprint,
+            edition: story.lesson.script.run.setup.edition,
             language: language(),
             language_tag: language_tag(),
             direction: direction(),

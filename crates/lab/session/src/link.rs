@@ -62,7 +62,7 @@ pub struct Start {
     pub you: Option<NodeId>,
     /// Whether the options name what to open, and the run after the `#` is only for other programs.
     pub ignores_run: bool,
-    /// The edition of the protocol in which the lesson is played. If there is none, it is the latest.
+    /// The edition of the protocol in which the lesson or scenario is played. If there is none, it is the latest.
     pub edition: Option<Edition>,
     /// Whether the stage shows the board, whatever the lesson or scenario says.
     pub logs: Option<bool>,

@@ -3,6 +3,7 @@
 use recraft_history::Stop;
 use recraft_i18n::punctuation::signs;
 use recraft_i18n::t;
+use recraft_protocol::edition::Edition;
 use recraft_session::link::{Start, Theme, ignored, parse};
 use recraft_session::preset::named;
 use recraft_session::{Action, LessonStep, Preset, Speed, Travel};
@@ -71,7 +72,8 @@ pub enum What {
     Preset(Preset, Option<u64>),
     /// The name of a scenario in the library.
     Story(String),
-    Scenario(String),
+    /// The text of a scenario, and the edition in which it was played before, such as for a film.
+    Scenario(String, Option<Edition>),
     Link {
         /// The part of a link after the `#`, or only the code of a run.
         fragment: String,
@@ -142,7 +144,8 @@ fn load(fields: &Fields) -> Result<HostRequest, Refusal> {
     let preset = optional(fields, "preset", preset)?.map(|preset| What::Preset(preset, seed));
     let story = optional(fields, "story", name)?.map(What::Story);
     let scenario = optional(fields, "scenario", text)?.map(scenario);
-    let code = optional(fields, "code", text)?.map(What::Scenario);
+    let edition = optional(fields, "edition", edition)?;
+    let code = optional(fields, "code", text)?.map(|code| What::Scenario(code, edition));
     let link = optional(fields, "link", link_text)?.as_deref().map(link).transpose()?;
     let trace = optional(fields, "trace", text)?.map(What::Trace);
     let memento = optional(fields, "memento", text)?.map(What::Memento);
@@ -160,7 +163,7 @@ fn load(fields: &Fields) -> Result<HostRequest, Refusal> {
 
 /// The name of a scenario. Older pages also wrote its text here.
 fn scenario(text: String) -> What {
-    if text.contains(char::is_whitespace) { What::Scenario(text) } else { What::Story(text) }
+    if text.contains(char::is_whitespace) { What::Scenario(text, None) } else { What::Story(text) }
 }
 
 fn get<'a>(fields: &'a Fields, name: &str) -> &'a Field {
@@ -255,6 +258,13 @@ fn whole(field: &Field) -> Result<u64, &'static str> {
     let whole =
         number(field).filter(|number| (0.0..=EXACT_MAX).contains(number) && number.trunc() == *number);
     whole.map(|number| number as u64).ok_or(t!("a whole number from 0 to 2⁵³"))
+}
+
+fn edition(field: &Field) -> Result<Edition, &'static str> {
+    let number = whole(field).ok().and_then(|number| u32::try_from(number).ok());
+    number
+        .and_then(|number| Edition::try_from(number).ok())
+        .ok_or(t!("an edition of the protocol that this lab has"))
 }
 
 fn speed(field: &Field) -> Result<Speed, &'static str> {

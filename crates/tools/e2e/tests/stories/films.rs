@@ -10,6 +10,7 @@ use recraft_e2e::{
     Look, OrFail, Outcome, Page, Running, Site, Size, in_each_browser, in_each_browser_as, key, tested_page,
 };
 use recraft_film::{Figure, Request, answer, draw, english_library};
+use recraft_protocol::edition::Edition;
 use recraft_scenario::{parse, play};
 use serde_json::{Value, json};
 
@@ -17,6 +18,9 @@ use super::host::{ask, frame, lab, open};
 
 const CRASH: &str = "recraft scenario 1\nnodes 3\nnames n1 \"db\"\nn1 times out\nuntil everything is settled\n\
     say \"n1 is the **primary**.\"\nyour move \"Now stop n1.\"\ncrash n1\nuntil c1 has a leader\nsay \"Another node leads.\"";
+
+const MERGE: &str = "recraft scenario 1\ncluster c1 of n1 n2 with keys up to m\ncluster c2 of n3 n4 with keys from m\n\
+                     until everything is settled\nsay \"Two clusters.\"\nmerge c1 with c2\nuntil c3 has a leader\nsay \"One cluster.\"";
 
 const QUESTION: &str =
     "recraft scenario 1\nnodes 3\nsay \"Three nodes.\"\nask \"Who leads?\" answer \"No node yet.\"";
@@ -232,6 +236,43 @@ fn play_earlier_film(name: &'static str, element: &str, files: [(&str, &str); 2]
         press(page, ".target")?;
         wait_for_lab(page)?;
         page.within(&frame(page, "recraft-lab")?, |page| page.wait_for_text("How few crashes stop them?"))
+    });
+}
+
+/// The film of a merge, as if it had ended with this state hash in a version that recorded no edition.
+fn earlier_film_of_a_merge(name: &'static str, hash: &str) -> Outcome<Host> {
+    let mut host = Host::of(name, MERGE)?;
+    let edition = format!("\"edition\":{},", Edition::LATEST);
+    for file in host.figure.files.values_mut() {
+        *file = file.replace("&quot;", "\"");
+        assert!(file.contains(&edition) && file.contains(&hash_of_merge(Edition::LATEST)));
+        *file = file.replace(&edition, "").replace(&hash_of_merge(Edition::LATEST), hash);
+    }
+    Ok(host)
+}
+
+fn hash_of_merge(edition: Edition) -> String {
+    format!("{:016x}", play(&parse(MERGE).unwrap().in_edition(edition)).world.state_hash())
+}
+
+#[test]
+fn the_lab_continues_a_film_in_its_edition_or_else_starts_again() {
+    let earlier = hash_of_merge(Edition::FLOW_CONTROL);
+    assert_ne!(earlier, hash_of_merge(Edition::LATEST));
+    in_each_browser(|page| {
+        let hand_over = |hash: &str, caption: &str| {
+            earlier_film_of_a_merge("film-of-a-merge", hash)?.open(page)?;
+            wait_for_caption(page, "Two clusters.")?;
+            press(page, ".next")?;
+            wait_for_caption(page, "One cluster.")?;
+            let state = ask(page, "#a", "state()")?;
+            wait_for_lab(page)?;
+            page.within(&frame(page, "#a")?, |page| page.wait_for_text(caption))?;
+            Outcome::Ok(state["hash"].clone())
+        };
+        assert_eq!(hand_over(&earlier, "One cluster.")?, json!(earlier));
+        hand_over("0000000000000000", "Two clusters.")?;
+        expect_report(page, "another version")
     });
 }
 
