@@ -166,7 +166,12 @@ pub fn caveat(line: Line) -> Option<&'static str> {
         Line::RandomTimeout => t!(
             "This comes from §5.2 of the Raft paper, not from its Figure 2. The run starts all timers at the same moment."
         ),
-        Line::WaitAfterVote => t!("The run needs specially chosen timers to show any difference."),
+        Line::HearLeader => t!(
+            "In the lab, a candidate or leader that steps down also restarts its timer. Figure 2 of the Raft paper does not ask for this."
+        ),
+        Line::WaitAfterVote => t!(
+            "The run needs specially chosen timers to show any difference. In the lab, stepping down also restarts the timer."
+        ),
         Line::GiveWay => t!("The lab has no switch for this line."),
         Line::LargerQuorum => t!("The switch affects only additions, not removals."),
         Line::StayJoint => t!(
