@@ -19,10 +19,11 @@ fn compares_editions(line: &str) -> bool {
         let name = rest.split(|letter: char| !letter.is_alphanumeric() && letter != '_').next();
         name.is_some_and(|name| name.starts_with(char::is_uppercase) && name != "LATEST")
     });
-    let words: Vec<String> = line.split_whitespace().map(str::to_lowercase).collect();
+    let is_edition = |word: &str| word.trim_end_matches(['(', ')', ';', ',']).ends_with("edition");
+    let words: Vec<&str> = line.split_whitespace().collect();
     let compares = words.array_windows().any(|[left, sign, right]| {
-        let has_edition = left.contains("edition") || right.contains("edition");
-        match sign.as_str() {
+        let has_edition = is_edition(left) || is_edition(right);
+        match *sign {
             "<" | "<=" | ">" | ">=" => has_edition,
             "==" | "!=" => has_edition && right.starts_with(|letter: char| letter.is_ascii_digit()),
             _ => false,
@@ -69,6 +70,7 @@ fn comparisons_of_editions_are_recognised() {
         "if run.setup.edition != scenario.setup.edition {",
         "fn edition(&self) -> Edition {",
         "Edition::try_from(number)",
+        "course.questions(editions[index]) > 0",
     ] {
         assert!(!compares_editions(line), "{line}");
     }

@@ -188,8 +188,9 @@ fn figures_are_nearest_ranks_of_the_seeds_that_all_rows_have() {
         "“any two nodes”: 3 of 100 runs do not recover within 4 s from the start of the measurement."
     );
     assert!(
-        write(&design, &results, Quantity::LongestGap, Format::Csv)
-            .ends_with("\"any two nodes\",100,true,false,never,never,never,never,never,never,0,false,,never\n")
+        write(&design, &results, Quantity::LongestGap, Format::Csv).ends_with(
+            "\"any two nodes\",100,true,false,never,never,never,never,never,never,0,false,,never\n"
+        )
     );
 }
 
