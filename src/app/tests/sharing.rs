@@ -578,3 +578,15 @@ fn an_address_with_a_node_that_you_cannot_be_says_so_once() {
     assert_eq!(problem, "This link asks you to be n9, but its run has no such node.");
     lab.open(Opening::Preset { preset: Preset::Three, seed: 1, chance: Chance::Shared });
 }
+
+#[test]
+fn a_link_to_a_turn_in_a_chapter_keeps_its_edition() {
+    let lab = super::lab::Lab::open("?scenario=chapter-6&step=5");
+    let place = OnStage::of(&lab.app.page).address(Purpose::Link).place("r=");
+    assert!(place.contains(&format!("scenario=chapter-6&edition={}&", Edition::LATEST)), "{place}");
+    // Such links had no edition before there was edition 8.
+    assert_eq!(
+        super::lab::Lab::open("?scenario=chapter-6&step=5&run=0").session().edition(),
+        Edition::FLOW_CONTROL
+    );
+}

@@ -250,6 +250,10 @@ impl<'a> OnStage<'a> {
             // The name opens the latest version, and an old link can have brought an earlier one.
             Activity::Library(name) if *scenario(name)?.run() == card.as_ref()?.lesson.script.run => {
                 address.add("scenario", name);
+                // At a turn, this name stands in the place of the run.
+                if self.is_level() {
+                    address.add("edition", session.edition());
+                }
             }
             Activity::Rulebook(page) if card.is_some() => address.add("rules", page.link()),
             Activity::Practice(question) if card.is_some() && question.in_quiz.is_none() => {

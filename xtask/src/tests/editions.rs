@@ -29,7 +29,10 @@ fn compares_editions(line: &str) -> bool {
             _ => false,
         }
     });
-    names_one || compares
+    let uses_order = ["edition.cmp(", "edition.max(", "edition.min(", "matches!(u32::from("]
+        .iter()
+        .any(|form| line.contains(form));
+    names_one || compares || uses_order
 }
 
 fn is_test(source: &Source) -> bool {
@@ -62,6 +65,8 @@ fn comparisons_of_editions_are_recognised() {
         "if node.edition() < FROM {",
         "if first <= world.setup().edition {",
         "if u32::from(edition) == 4 {",
+        "matches!(u32::from(edition), 1..=4)",
+        "match edition.cmp(&first) {",
     ] {
         assert!(compares_editions(line), "{line}");
     }

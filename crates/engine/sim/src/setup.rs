@@ -22,6 +22,8 @@ pub const LONGEST_US: u64 = 3_600_000_000;
 pub const UNRECORDED_EDITION: Edition = Edition::PROGRESS;
 /// The same for what is saved without its run: links to texts, experiments and answers. They recorded their edition later.
 pub const UNRECORDED_EDITION_OF_TEXTS: Edition = Edition::RECOVERY;
+/// The same for a link that names a scenario in the place of its run.
+pub const UNRECORDED_EDITION_OF_NAMES: Edition = Edition::FLOW_CONTROL;
 
 /// The start of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -16,6 +16,7 @@ use recraft_scenario::most_similar;
 use recraft_scenario::rulebook::LineRun;
 use recraft_sim::chance::Chance;
 use recraft_sim::client::MAX_LOAD_CLIENTS;
+use recraft_sim::setup::UNRECORDED_EDITION_OF_NAMES;
 
 use super::preset::{Preset, named};
 use super::speed::Speed;
@@ -139,6 +140,9 @@ pub fn parse(query: &str) -> (Start, Vec<String>) {
             start.is_unclear |= matches!(name, "preset" | "seed" | "chance");
             problems.push(ignored(name, value, &expected));
         }
+    }
+    if start.ignores_run && start.story.is_some() {
+        start.edition.get_or_insert(UNRECORDED_EDITION_OF_NAMES);
     }
     (start, problems)
 }

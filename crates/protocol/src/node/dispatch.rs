@@ -51,6 +51,7 @@ impl Node {
         }
         self.handle_early_merge_messages(out);
         self.handle_early_request(out);
+        self.name_next_leader(out);
     }
 
     fn on_timer(&mut self, timer: Timer, out: &mut Output) {
@@ -68,7 +69,7 @@ impl Node {
             Timer::LeaderAlive => self.volatile.hears_leader = false,
         }
         // The only member of a cluster becomes its leader without any message.
-        self.handle_early_merge_messages(out);
+        self.name_next_leader(out);
     }
 
     pub(super) fn on_message(&mut self, message: &Message, out: &mut Output) {
@@ -89,7 +90,7 @@ impl Node {
             Body::Commit2PC { txid, ref outcome } => self.on_outcome(from, txid, outcome, out),
             Body::Commit2PCAck { txid, cluster } => self.on_outcome_acknowledged(from, txid, cluster, out),
             Body::MergeRedirect { txid, cluster, leader } => {
-                self.on_merge_redirect(from, txid, cluster, leader, out);
+                self.on_merge_redirect(from, message.at, txid, cluster, leader, out);
             }
             Body::QueryOutcome { txid, coordinator } => {
                 self.on_query_outcome(from, txid, coordinator, out);

@@ -4,14 +4,13 @@
 //! The node must refuse this request. But the sender would repeat it only after a heartbeat or an election timeout. So the
 //! node keeps the request with the latest epoch and term, and handles it again when it is ready.
 //!
-//! The clusters of a merge reach its end at different times, and may have no leader when it begins. So messages about a merge
-//! come too early, too, and their senders would wait for the retry timer. The node keeps the last one of each sender.
+//! The clusters of a merge reach its end at different times. So messages about its snapshots come too early, too, and their
+//! senders would wait for the retry timer. The node keeps the last one of each sender.
 //!
 //! This is safe, because the network can also deliver a copy of any message at any later time.
 
 use alloc::boxed::Box;
 
-use crate::config::Participant;
 use crate::edition::Correction;
 use crate::io::Output;
 use crate::message::{Body, Message};
@@ -46,20 +45,18 @@ impl Node {
         }
     }
 
-    /// Whether the node cannot act on this message about a merge yet, but will be able to.
+    /// Whether the node must first reach the end of the merge that this message is about.
     fn is_early_for_merge(&self, message: &Message) -> bool {
-        let is_of_later_epoch = message.at.epoch > self.durable.at.epoch && !self.durable.spare;
-        let has_this_node = |participant: &Participant| participant.members.contains(self.id);
+        let is_of_later_epoch = message.at.epoch > self.durable.at.epoch;
         match &message.body {
-            Body::Prepare2PC { cluster, .. } if self.cluster() == Some(*cluster) => self.leader().is_none(),
-            Body::Prepare2PC { cluster, plan } => {
-                plan.participant(*cluster).is_some_and(has_this_node)
-                    && !self.durable.passed.contains_key(cluster)
-            }
             Body::PullSnapshot { part, decision } => {
-                is_of_later_epoch && decision.participant(*part).is_some_and(has_this_node)
+                let is_member = decision.participant(*part).is_some_and(|old| old.members.contains(self.id));
+                // A spare node can be a new member, whose first snapshot is still on its way.
+                is_member
+                    && !self.durable.passed.contains_key(part)
+                    && (is_of_later_epoch || self.durable.spare)
             }
-            Body::HoldsEveryPart { .. } => is_of_later_epoch,
+            Body::HoldsEveryPart { .. } => is_of_later_epoch && !self.durable.spare,
             _ => false,
         }
     }
@@ -72,21 +69,14 @@ impl Node {
 
     /// Handles the messages about a merge that the node has kept, as far as it is ready for them now.
     pub(super) fn handle_early_merge_messages(&mut self, out: &mut Output) {
-        // A new leader would vote no, until it has committed an entry of its term.
-        let is_new_leader = self.is_leader() && !self.has_committed_in_term();
-        if self.volatile.early_merge_messages.is_empty() || is_new_leader {
+        if self.volatile.early_merge_messages.is_empty() {
             return;
         }
         for (from, message) in core::mem::take(&mut self.volatile.early_merge_messages) {
-            match &message.body {
-                _ if self.is_early_for_merge(&message) => {
-                    self.volatile.early_merge_messages.insert(from, message);
-                }
-                // The merge may have been cancelled since. So even a leader only names itself, and is asked again.
-                Body::Prepare2PC { cluster, plan } if self.cluster() == Some(*cluster) => {
-                    self.redirect_to_leader(from, plan.txid, *cluster, out);
-                }
-                _ => self.on_message(&message, out),
+            if self.is_early_for_merge(&message) {
+                self.volatile.early_merge_messages.insert(from, message);
+            } else {
+                self.on_message(&message, out);
             }
         }
     }

@@ -22,7 +22,7 @@ use crate::node::{Coordination, Node, Role};
 use crate::observation::Observation;
 use crate::rules::{Fact, Rule};
 use crate::table::{SmallSet, Table};
-use crate::types::{ClusterId, NodeId, NodeSet, TxId};
+use crate::types::{ClusterId, EpochTerm, NodeId, NodeSet, TxId};
 
 /// After this number of election timeouts, a leader announces the aborts of earlier leaders again.
 const ELECTIONS_BETWEEN_REMINDERS: u32 = 64;
@@ -61,6 +61,7 @@ impl Coordination {
             stayed: Table::new(),
             rounds: 0,
             redirected: SmallSet::new(),
+            leader_of: Table::new(),
             aborted: None,
             acknowledged: SmallSet::new(),
         }
@@ -388,19 +389,25 @@ impl Node {
         }
     }
 
-    /// The node was not the leader of its cluster when it was asked. Asks the leader that it names.
+    /// A node names the leader of its cluster in the term `at`. Asks this leader.
     pub(super) fn on_merge_redirect(
         &mut self,
         from: NodeId,
+        at: EpochTerm,
         txid: TxId,
         cluster: ClusterId,
         leader: Option<NodeId>,
         out: &mut Output,
     ) {
+        let compares_terms = !self.lacks(Correction::NameNextLeader);
         let Some(coordination) = self.coordination(txid) else { return };
-        let (Some(leader), true) = (leader, coordination.contact.get(&cluster) == Some(&from)) else {
+        let (Some(leader), Some(&contact)) = (leader, coordination.contact.get(&cluster)) else { return };
+        if compares_terms && Some(&at) > coordination.leader_of.get(&cluster) {
+            coordination.leader_of.insert(cluster, at);
+            coordination.redirected.remove(&cluster);
+        } else if contact != from {
             return;
-        };
+        }
         coordination.contact.insert(cluster, leader);
         let done = coordination.yes.contains_key(&cluster) || coordination.aborted.is_some();
         if !done && coordination.redirected.insert(cluster) {

@@ -31,7 +31,8 @@ mod transfer;
 
 pub use progress::{FollowerState, Progress};
 pub use state::{
-    Coordination, Leading, PendingRead, Prepared, Pulling, Rare, Reading, Role, Sending, Transfer, Volatile,
+    AskedToPrepare, Coordination, Leading, PendingRead, Prepared, Pulling, Rare, Reading, Role, Sending,
+    Transfer, Volatile,
 };
 
 use alloc::sync::Arc;
@@ -359,6 +360,12 @@ impl Node {
     #[must_use]
     pub fn early_request(&self) -> Option<&Message> {
         self.volatile.early_request.as_deref()
+    }
+
+    /// Whether this message about the snapshots of a merge arrived too early, and the node keeps it to handle it again.
+    #[must_use]
+    pub fn keeps_merge_message(&self, message: &Message) -> bool {
+        self.volatile.early_merge_messages.get(&message.from) == Some(message)
     }
 
     /// The merge whose snapshots the node is still collecting, if any.

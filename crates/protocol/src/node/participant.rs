@@ -8,11 +8,12 @@
 use alloc::sync::Arc;
 
 use crate::config::{AbortReason, ConfigEntry, MergePlan, Outcome, Stage};
+use crate::edition::Correction;
 use crate::io::{Output, Refusal, Timer};
 use crate::log::Payload;
 use crate::message::{Body, MergeVote};
 use crate::node::merge::{MergeRole, MergeVotes};
-use crate::node::{Node, Prepared, Role};
+use crate::node::{AskedToPrepare, Node, Prepared, Role};
 use crate::observation::Observation;
 use crate::types::{ClusterId, NodeId, NodeSet, TxId};
 
@@ -35,6 +36,11 @@ impl Node {
         out: &mut Output,
     ) {
         let txid = plan.txid;
+        if !self.lacks(Correction::NameNextLeader) && !self.durable.passed.contains_key(&cluster) {
+            let knows_leader = self.cluster() == Some(cluster) && self.leader().is_some();
+            let leader_of = if knows_leader { Some(self.durable.at) } else { None };
+            self.volatile.asked_to_prepare.insert(from, AskedToPrepare { txid, cluster, leader_of });
+        }
         if self.cluster() != Some(cluster) {
             return self.answer_for_former_cluster(from, cluster, txid, out);
         }
@@ -55,8 +61,35 @@ impl Node {
     }
 
     /// Tells the coordinator which node leads this cluster, as far as this node knows.
-    pub(super) fn redirect_to_leader(&self, to: NodeId, txid: TxId, cluster: ClusterId, out: &mut Output) {
+    fn redirect_to_leader(&self, to: NodeId, txid: TxId, cluster: ClusterId, out: &mut Output) {
         self.send(to, Body::MergeRedirect { txid, cluster, leader: self.leader() }, out);
+    }
+
+    /// The cluster may have had no leader when this node was asked to prepare, or may have lost it since. So the node names the
+    /// next one, once. Even that leader only names itself, because the merge may have been cancelled in the meantime. If the cluster
+    /// has ended in another way, the node votes no.
+    pub(super) fn name_next_leader(&mut self, out: &mut Output) {
+        if self.volatile.asked_to_prepare.is_empty() || self.leader().is_none() {
+            return;
+        }
+        if self.is_leader() && !self.has_committed_in_term() {
+            return; // It would vote no (P3).
+        }
+        for (coordinator, asked) in core::mem::take(&mut self.volatile.asked_to_prepare) {
+            if self.outcome_of(asked.txid).is_some() {
+                continue;
+            }
+            if self.durable.passed.contains_key(&asked.cluster) {
+                // A leader that got the request has voted already.
+                if asked.leader_of.is_none() {
+                    self.answer_for_former_cluster(coordinator, asked.cluster, asked.txid, out);
+                }
+            } else if self.cluster() == Some(asked.cluster) && Some(self.durable.at) > asked.leader_of {
+                self.redirect_to_leader(coordinator, asked.txid, asked.cluster, out);
+            } else {
+                self.volatile.asked_to_prepare.insert(coordinator, asked);
+            }
+        }
     }
 
     /// The request is for a cluster that has ended, or that this node has left. It votes no, or names the

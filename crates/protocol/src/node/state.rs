@@ -143,6 +143,9 @@ pub struct Coordination {
     /// The clusters in which a redirection was already followed in this round. Two nodes that each think the
     /// other is leader could otherwise redirect the coordinator for ever.
     pub redirected: SmallSet<ClusterId>,
+    /// For each cluster, the latest term whose leader was named. The leader of a later term is always asked at once.
+    #[serde(skip_serializing_if = "Table::is_empty")]
+    pub leader_of: Table<ClusterId, EpochTerm>,
     /// Why the merge was aborted, once the abort has committed. The leader repeats it until all clusters
     /// acknowledge it.
     pub aborted: Option<AbortReason>,
@@ -159,6 +162,17 @@ pub struct Prepared {
     pub coordinator: NodeId,
     /// Whether this leader has sent its vote.
     pub voted: bool,
+}
+
+/// A request to prepare that a node has received.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+pub struct AskedToPrepare {
+    /// The id of the merge transaction.
+    pub txid: TxId,
+    /// The cluster that is to prepare.
+    pub cluster: ClusterId,
+    /// The term of the leader that the node knew then, if it knew one.
+    pub leader_of: Option<EpochTerm>,
 }
 
 /// A pull: a request for the missing entries of an earlier epoch, which was not answered yet.
@@ -202,9 +216,12 @@ pub struct Volatile {
     /// The request with the latest epoch and term that arrived before the node was ready for it, after a split or a merge.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub early_request: Option<Box<Message>>,
-    /// The last message about a merge from each node, if it arrived before this node was ready for it.
+    /// The last message about the snapshots of a merge from each node, if it arrived before this node had crossed the boundary.
     #[serde(skip_serializing_if = "Table::is_empty")]
     pub early_merge_messages: Table<NodeId, Message>,
+    /// The coordinators that have asked this node to prepare, and need to hear of the next leader.
+    #[serde(skip_serializing_if = "Table::is_empty")]
+    pub asked_to_prepare: Table<NodeId, AskedToPrepare>,
 }
 
 /// The reads that wait until the leader has confirmed its leadership (dissertation, §6.4).

@@ -166,7 +166,7 @@ fn figures_are_nearest_ranks_of_the_seeds_that_all_rows_have() {
         } else {
             Value::Is(1_000 * (u64::from(nth) + 1 + case as u64))
         };
-        Dot { case, nth, values: vec![value; 6], ..Dot::default() }
+        Dot { case, nth, values: vec![value; Quantity::ALL.len()], ..Dot::default() }
     };
     let mut results = Results::new(&design);
     (0..300).rev().filter(|run| *run != 31).for_each(|run| results.add(dot(run as usize % 3, run / 3)));

@@ -5,12 +5,12 @@
 
 use recraft_history::settled::why_unsettled;
 use recraft_i18n::t;
-use recraft_protocol::config::{MergeDecision, Outcome, Stage};
-use recraft_protocol::io::Timer;
+use recraft_protocol::config::{Outcome, Participant};
+use recraft_protocol::io::{AdminRequest, Timer};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::observation::{Observation, StepDown};
 use recraft_protocol::settings::{Settings, Timing};
-use recraft_protocol::types::ClientId;
+use recraft_protocol::types::{ClientId, ClusterId, NodeSet};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::event::What;
 use recraft_sim::rng::Rng;
@@ -47,6 +47,8 @@ impl Explorer {
         let usual = Settings { timing: Timing::default(), ..*self.world.settings() };
         let timing = Timing { retry_us: LONGEST_US, ..usual.timing };
         self.command(Command::SetSettings { settings: Settings { timing, ..usual } });
+        // Timers that are set keep their time.
+        self.go_on_to(self.world.now_us() + usual.timing.retry_us);
         for _ in 0..ROUNDS {
             self.compare_round(usual)?;
         }
@@ -84,34 +86,46 @@ impl Explorer {
         )))
     }
 
-    /// Whether a merge since this time has relied on a node that could not help, as if it had crashed. Only a retry finds
-    /// another one. It is a leader that has stepped down before the outcome, or a new member that had no data yet.
+    /// Whether a merge since this time has relied on a node that could not do its part, as if it had crashed. Only a retry finds
+    /// another one. It is a new member that had no data yet, or a leader that stepped down before it could pass on the outcome.
     fn has_lost_partner_in_merge(&self, since_us: u64) -> bool {
-        let is_undecided =
-            self.live_clusters().iter().any(|view| matches!(view.stage(), Stage::MergePrepared(_)));
         let recorded = Self::recording(&self.run, self.goal, self.world.now_us()).world;
+        let mut deciders = NodeSet::new();
+        let mut is_aborted = false;
         for event in recorded.events().filter(|event| event.at_us >= since_us) {
-            let What::Observed { observation, .. } = &event.what else { continue };
-            match observation {
-                Observation::SteppedDown { reason: StepDown::EpochEnded, .. } => {}
-                Observation::SteppedDown { led: true, .. } if is_undecided => return true,
-                Observation::MergeDecided { outcome: Outcome::Committed(decision), .. }
-                    if self.has_member_without_data(decision) =>
-                {
-                    return true;
+            let What::Observed { node, observation } = &event.what else { continue };
+            let is_lost = match observation {
+                Observation::RequestAccepted {
+                    request: AdminRequest::Merge { others, into, .. }, ..
+                } => self.has_member_without_data(others, *into),
+                Observation::MergeDecided { outcome: Outcome::Committed(decision), .. } => {
+                    deciders.insert(*node);
+                    self.has_member_without_data(&decision.participants, decision.into)
                 }
-                _ => {}
+                Observation::MergeDecided { outcome: Outcome::Aborted(_), .. } => {
+                    is_aborted = true;
+                    false
+                }
+                Observation::SteppedDown { reason: StepDown::EpochEnded, .. } => {
+                    deciders.remove(*node);
+                    false
+                }
+                Observation::SteppedDown { led: true, .. } => is_aborted || deciders.contains(*node),
+                _ => false,
+            };
+            if is_lost {
+                return true;
             }
         }
         false
     }
 
-    /// Whether a member of an old cluster had not joined it when it ended.
-    fn has_member_without_data(&self, decision: &MergeDecision) -> bool {
-        decision.participants.iter().any(|old| {
+    /// Whether one of the clusters that merge `into` another one has named a member that was not in it at its end.
+    fn has_member_without_data(&self, participants: &[Participant], into: ClusterId) -> bool {
+        participants.iter().any(|old| {
             old.members.iter().filter_map(|member| self.node(member)).any(|member| {
-                let has_moved_on = member.cluster().is_none_or(|cluster| cluster == decision.into);
-                has_moved_on && !member.durable().passed.contains_key(&old.cluster)
+                let has_crossed = member.durable().passed.contains_key(&old.cluster);
+                !has_crossed && member.cluster().is_none_or(|cluster| cluster == into)
             })
         })
     }

@@ -123,6 +123,11 @@ impl FateWriter<'_> {
             Reaction::Ignores(why) => sentences.extend(why.and_then(|why| self.irrelevance(why, handling))),
             _ => sentences = self.effects(&reaction, handling),
         }
+        if let (Cargo::Message(message), Some(step)) = (&self.flight.cargo, &handling.node)
+            && step.after.keeps_merge_message(message)
+        {
+            sentences.insert(0, self.keeping());
+        }
         FateText { mood, title: self.title(&reaction), sentences }
     }
 
@@ -297,8 +302,8 @@ impl FateWriter<'_> {
     fn keeping(self) -> String {
         let node = self.receiver();
         match self.tense {
-            Tense::Future => t!("{node} will keep the request, to handle it again when it is ready.", node),
-            Tense::Past => t!("{node} kept the request, to handle it again when it is ready.", node),
+            Tense::Future => t!("{node} will keep the message, to handle it again when it is ready.", node),
+            Tense::Past => t!("{node} kept the message, to handle it again when it is ready.", node),
         }
     }
 

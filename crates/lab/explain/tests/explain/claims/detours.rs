@@ -3,7 +3,7 @@
 use recraft_protocol::machine::Operation;
 use recraft_protocol::mistakes::{Mistake, Mistakes};
 use recraft_protocol::settings::Delay;
-use recraft_protocol::types::{ClientId, ClusterId, NodeId};
+use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::environment::Change;
 use recraft_sim::placement::Clients;
@@ -149,7 +149,22 @@ pub(super) fn staged() -> Vec<(&'static str, World)> {
         ("a rule that waits for a dead node", strict_rule()),
         ("the only hub lags", lagging_hub()),
         ("only the responses to a client are lost", lost_responses()),
+        ("a snapshot takes longer than an election timeout", slow_snapshot()),
     ]
+}
+
+/// The leader needs the vote of a new member, whose snapshot is on a slow network.
+fn slow_snapshot() -> World {
+    let mut run = Run::with_leader(1);
+    let operation = Operation::Put { key: "apple".into(), value: "red".into() };
+    run.command(Command::Request { client: ClientId(1), operation });
+    run.run_ms(200);
+    let network = NetworkSetup { bytes_per_second: Some(5), ..run.world.network() };
+    run.command(Command::SetNetwork { network });
+    run.command(Command::AddSpare { node: NodeId(2) });
+    run.command(Command::ChangeMembers { cluster: ClusterId(1), add: [2].into(), remove: NodeSet::new() });
+    run.run_ms(200);
+    run.world
 }
 
 fn lost_disks() -> World {

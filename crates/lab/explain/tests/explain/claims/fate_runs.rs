@@ -1,13 +1,14 @@
 //! The runs in which the fates of messages are checked.
 
 use recraft_history::History;
+use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
 use recraft_search::explore::Knobs;
 use recraft_sim::command::{Command, TimedCommand};
 use recraft_sim::flight::FlightId;
 use recraft_sim::run::Run;
-use recraft_sim::setup::Setup;
+use recraft_sim::setup::{ClusterSetup, Setup};
 use recraft_sim::traffic::Sent;
 
 pub(super) fn knobs(nth: u64) -> Knobs {
@@ -41,6 +42,7 @@ pub(super) fn staged() -> Vec<(&'static str, Run, u64)> {
         ),
         ("a node stays paused", run([(0, Command::Pause { node: NodeId(2) }), (1, timeout(1))]), 100_000),
         ("a removed node returns", returning_node(), 1_500_000),
+        ("a node that missed a merge asks freed nodes for votes", missed_merge(), 1_100_000),
     ]
 }
 
@@ -78,6 +80,28 @@ fn returning_node() -> Run {
         (1_400_000, Command::Arrive { flight }),
     ]);
     Run { setup, ..run(commands) }
+}
+
+/// n3 is down while a merge frees its whole cluster.
+fn missed_merge() -> Run {
+    let [n1, n3, n4] = [1, 3, 4].map(NodeId);
+    let cluster = |id, members, start, end| ClusterSetup {
+        cluster: ClusterId(id),
+        members,
+        ranges: KeyRanges::of([KeyRange::new(start, end)]),
+    };
+    let clusters = vec![cluster(1, [1, 2, 3].into(), "", "m"), cluster(2, [4].into(), "m", "")];
+    let merge =
+        Command::Merge { coordinator: ClusterId(1), others: vec![ClusterId(2)], members: Some([4].into()) };
+    let commands = [
+        (0, Command::Timeout { node: n1 }),
+        (0, Command::Timeout { node: n4 }),
+        (100_000, Command::Crash { node: n3 }),
+        (100_000, merge),
+        (1_000_000, Command::Restart { node: n3 }),
+        (1_000_000, Command::Timeout { node: n3 }),
+    ];
+    Run { setup: Setup { clusters, ..Setup::one_cluster(4, 1) }, ..run(commands) }
 }
 
 /// A run of three nodes with commands at these microseconds.

@@ -42,6 +42,7 @@ pub(super) fn all_kinds() -> Vec<String> {
         "duplicate",
         "changed rule",
         "kept request",
+        "kept message of a merge",
         "held",
         "blocked",
         "last change",
@@ -265,6 +266,10 @@ impl Check {
             self.reaction(&reaction, &replay);
             self.change(Change::of(&flight.cargo, handling), &replay);
             self.highlight(&flight.cargo, handling, &reaction);
+            let text = FateWriter { flight, tense: Tense::Past, names: NUMBERS }.handled(handling);
+            let says_kept = text.sentences.first().is_some_and(|first| first.contains("kept the message"));
+            self.saw("kept message of a merge", says_kept);
+            self.that(says_kept == node.keeps_merge_message(message), "it keeps the message of a merge");
         }
     }
 

@@ -276,6 +276,14 @@ fn all_kinds() -> Vec<String> {
 }
 
 #[test]
+fn staged_runs_reach_what_random_runs_rarely_do() {
+    let audit = Audit::of(1, 0);
+    for kind in ["Claim::SlowSnapshot", "Wait::Split"] {
+        assert!(audit.kinds.contains_key(kind), "{kind} is not among {:?}", audit.kinds.keys());
+    }
+}
+
+#[test]
 fn every_claim_is_true_in_random_runs() {
     let audit = Audit::of(soak::seed(1), soak::size(5, 100));
     println!("{} checks: {:?}", audit.kinds.values().sum::<u64>(), audit.kinds);
@@ -297,8 +305,13 @@ fn every_claim_is_true_and_every_kind_occurs() {
 fn every_fate_is_true_in_staged_runs() {
     let audit = Audit::of_fates(1, 0);
     audit.assert_all_true();
-    for kind in ["Body::SnapshotTaken", "Comparison::RemovingEntry", "VoteRefusal::ChangedRule", "fate: held"]
-    {
+    for kind in [
+        "Body::SnapshotTaken",
+        "Comparison::EndedEpoch",
+        "Comparison::RemovingEntry",
+        "VoteRefusal::ChangedRule",
+        "fate: held",
+    ] {
         assert!(audit.kinds.contains_key(kind), "{kind} is not among {:?}", audit.kinds.keys());
     }
 }

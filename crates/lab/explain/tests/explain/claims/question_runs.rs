@@ -1,9 +1,10 @@
 //! Runs for the questions whose answers random runs do not reach.
 
+use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
-use recraft_sim::command::{Command, TimedCommand};
+use recraft_sim::command::{Command, Part, TimedCommand};
 use recraft_sim::environment::{Change, LinkSetup, Site};
 use recraft_sim::presets::{Preset, figure_3_parts};
 use recraft_sim::run::Run;
@@ -32,7 +33,31 @@ pub(super) fn staged() -> Vec<Run> {
         slow_link(),
         repeated_request(),
         promotions(),
+        slow_split(),
     ]
+}
+
+/// The end of a split needs a distant follower, so the leader holds writes back for a while.
+fn slow_split() -> Run {
+    let [n1, n2] = [1, 2].map(NodeId);
+    let setup = LinkSetup { latency: Some(Delay::exactly(120_000)), ..LinkSetup::default() };
+    let change = Change::Link { from: Site::Node(n2), to: Site::Node(n1), both: false, setup };
+    let part = |members: [u32; 2], start, end| Part {
+        members: members.into(),
+        ranges: KeyRanges::of([KeyRange::new(start, end)]),
+    };
+    let into = vec![part([1, 2], "", "m"), part([3, 4], "m", "")];
+    let mut commands = vec![
+        (0, Command::Timeout { node: n1 }),
+        (100, Command::SetEnvironment { change }),
+        (500, Command::Split { cluster: ClusterId(1), into }),
+    ];
+    // A write is tried after each command.
+    commands.extend((540..560).map(|ms| (ms, Command::Heal)));
+    let mut run = Run::new(Setup::one_cluster(4, 1));
+    run.commands
+        .extend(commands.into_iter().map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
+    run
 }
 
 fn forced_recovery() -> Run {
