@@ -407,6 +407,8 @@ impl Node {
             coordination.redirected.remove(&cluster);
         } else if contact != from {
             return;
+        } else if leader == from {
+            coordination.redirected.remove(&cluster); // It was asked too early, and is ready now.
         }
         coordination.contact.insert(cluster, leader);
         let done = coordination.yes.contains_key(&cluster) || coordination.aborted.is_some();

@@ -56,6 +56,15 @@ impl Node {
                 self.remember_coordinator(txid, from);
                 self.propose(Payload::Config(ConfigEntry::MergePrepare(plan.clone())), out);
             }
+            // Its no-op entry is on its way. It names itself when that has committed, instead of aborting the merge.
+            Err(Refusal::NothingCommittedInTerm)
+                if self.durable.log.last().at == self.durable.at
+                    && !self.lacks(Correction::NameNextLeader) =>
+            {
+                self.volatile
+                    .asked_to_prepare
+                    .insert(from, AskedToPrepare { txid, cluster, leader_of: None });
+            }
             Err(reason) => self.vote_no(from, txid, cluster, reason, out),
         }
     }

@@ -40,6 +40,7 @@ fn edition_8_corrects_its_faults_with_each_seed() {
         "a-freed-node-hears-too-early",
         "a-merge-before-the-first-election",
         "a-merge-while-the-other-leader-leaves",
+        "a-new-leader-is-asked-too-early",
         "a-pull-waits-for-its-own-node",
         "a-request-for-a-merge-snapshot-comes-early",
         "reads-fill-the-window",
