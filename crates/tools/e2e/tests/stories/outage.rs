@@ -79,7 +79,7 @@ fn the_lab_asks_for_what_the_log_does_not_show() {
         page.find("#outage-questions:focus")?;
         page.find("#outage-crash")?.click()?;
         assert!(verdict(page, 1)?.starts_with("The lab does not model the timers of NATS"));
-        assert_eq!(page.all(".what-if .measures button")?.len(), 2, "these runs have no clients");
+        assert_eq!(page.all(".what-if .measures button")?.len(), 3, "these runs have no clients");
         assert_eq!(
             page.find("#what-if-story")?.text()?.matches("from you").count(),
             4,
