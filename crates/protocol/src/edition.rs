@@ -64,7 +64,7 @@ corrections! {
     7 ProbeIgnoresOldAcknowledgement "With pipelining, an old acknowledgement does not end probing, and causes no message."
     7 FullWindowGetsNoEntries        "Reads and heartbeats carry no entries to a follower whose window is full."
     8 KeepEarlyMergeMessages         "A node handles a message about the snapshots of a merge again if it came too early."
-    8 NameNextLeader                 "A node that was asked to prepare tells the coordinator when its cluster has a new leader."
+    8 NameNextLeader                 "A node that was asked to prepare tells the coordinator of the next leader, which commits its no-op before it votes."
     8 PullSkipsOwnTurn               "After an answer that cannot help, a node that pulls does not wait for an answer of its own."
     8 WindowCountsOnlyEntries        "Reads and heartbeats take no room in the window of pipelining."
     8 ReportTurnedAwayRequests       "A leader that steps down reports its responses to the clients that still wait."
@@ -91,7 +91,7 @@ impl Edition {
     /// Edition 7: with pipelining, the number of messages in flight does not grow with a follower's backlog. In the simulator, a
     /// forced recovery can drop the plan of a split or a merge.
     pub const FLOW_CONTROL: Self = Self(7);
-    /// Edition 8: without faults, a merge does not wait for the retry timer, and entries do not wait for reads.
+    /// Edition 8: a message that comes too early for a merge costs no retry, and entries do not wait for reads.
     pub const NO_IDLING: Self = Self(8);
     /// The edition with all corrections.
     pub const LATEST: Self = Self::NO_IDLING;

@@ -30,7 +30,7 @@ macro_rules! corrections {
 }
 
 corrections! {
-    3 SettlingIgnoresDownNodes      "A run settles without the nodes that are down, whatever is on their disks."
+    3 SettlingIgnoresDownNodes      "A run settles without the nodes that are down. Their disks do not count."
     4 ClientsSearchInRounds         "A client asks the nodes in an order that the seed chooses, and leaves out silent ones."
     4 ClientsLookUpOwner            "After *wrong shard*, a client asks each member of the owner in turn, or looks up its successor."
     4 DataBeforeStartStates         "If all members have a start state, the data of a scenario comes before their entries."
