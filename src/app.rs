@@ -66,6 +66,7 @@ use crate::features::stage::{Change, Stage};
 use crate::features::start_logs::StartLogs;
 use crate::features::tasks::hand_in::HandIn;
 use crate::features::teachers::Teachers;
+use crate::features::this_run::earlier;
 use crate::features::update::Update;
 use crate::features::what_if::WhatIf;
 use crate::features::why::explain_crown;
@@ -319,9 +320,11 @@ impl App {
             Msg::Hands(answer, hands) => self.hands.raise(page.session.lesson().as_ref(), answer, hands),
             Msg::Legend => self.toggle_legend(),
             Msg::GoBack(number) => self.go_back(number),
+            Msg::DeleteRun(number) => earlier::delete(number, page),
+            Msg::RestoreRun => earlier::restore(page),
             Msg::Entry(entry) => self.go_to_entry(&entry),
             Msg::OtherTab => self.take_stored_work(),
-            Msg::Leave => _ = page.store(),
+            Msg::Leave => page.store_before_leaving(),
             Msg::Open(dialog) => self.open_dialog(dialog),
             Msg::OpenAt(dialog, control) => self.open_dialog_at(dialog, control),
             Msg::Theme(theme) => page.device.choose_theme(theme),

@@ -112,6 +112,10 @@ pub enum Msg {
     OpenScenario(String),
     /// Bring back the visit with this number.
     GoBack(u32),
+    /// Delete the earlier run with this number.
+    DeleteRun(u32),
+    /// Bring back the run that was deleted last.
+    RestoreRun,
     /// The browser's Back or Forward button has led to the entry of its history with this name.
     Entry(String),
     /// Another tab has stored progress or answers.

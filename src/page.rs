@@ -20,14 +20,14 @@ mod watched;
 use recraft_lesson::Layout;
 use recraft_scenario::practice::quiz;
 use recraft_session::link::Asks;
-use recraft_session::{Action, LessonStep, Session, Travel};
+use recraft_session::{Action, Editor, LessonStep, Session, Travel};
 use recraft_worker::{Flaw, Request};
 use yew::prelude::*;
 
 use crate::activity::{Activities, Activity, Setting};
 use crate::browser::{self, FrameLoop};
 use crate::msg::Msg;
-use crate::ui::notice::UNDO_DELETION;
+use crate::ui::notice::REVERSAL;
 use crate::work::{Job, Jobs, Sent};
 
 use browser_tab::BrowserTab;
@@ -109,6 +109,10 @@ impl Page {
     ///
     /// A press of the reader can mean another action. So a feature sends it as [`Msg::Act`].
     pub fn act(&mut self, action: Action) {
+        // A second press can come before the editor has left the screen.
+        if matches!(action, Action::Recover(..)) && self.session.editor() != Some(Editor::Recovery) {
+            return;
+        }
         let is_run = self.has_run();
         let layout = self.layout();
         let selects = is_run && matches!(action, Action::Select(Some(_)) | Action::Edit(Some(_)));
@@ -119,11 +123,7 @@ impl Page {
         }
         if matches!(action, Action::Travel(Travel::Remove(_))) {
             // The pressed button goes with its branch.
-            self.places.focus(UNDO_DELETION);
-        } else if action == Action::Travel(Travel::Undo)
-            && browser::focused_id().is_some_and(|id| id == UNDO_DELETION)
-        {
-            self.places.focus("play");
+            self.places.focus(REVERSAL);
         }
         if matches!(action, Action::Edit(Some(_)))
             && browser::focused_id().is_some_and(|id| id == "offer-members")

@@ -4,6 +4,7 @@
 //! - [`Activities::open`] is the only door. An [`Opening`] has everything that it needs.
 //! - What leaves the stage is [`Kept`], in one stack. All ways back lead into it: “Back to your run”, the way back from
 //!   a caption's link or from a log, the browser's Back button, and a reload.
+//! - The runs that the user has changed in the Sandbox also outlast the tab (`lasting`).
 //! - [`Activities::take_events`] says what has happened. Progress, marks, the address and the storage listen to it.
 //!
 //! The door never has to ask, because it keeps what it replaces: the commands of all branches, the moment, and the reader's
@@ -18,6 +19,7 @@
 //! activity.
 
 mod arrival;
+mod lasting;
 mod open;
 mod opening;
 mod own_name;

@@ -5,6 +5,7 @@ use recraft_lesson::{Beat, BeatText, Link};
 use recraft_scenario::library::Entry;
 use recraft_session::{Action, Session};
 
+use super::lasting::Lasting;
 use super::opening::Begun;
 use super::way_back::PendingReturn;
 use super::{Activity, Arrival, Event, Kept, Opening, Setting};
@@ -16,6 +17,10 @@ pub struct Activities {
     pub(super) now: Visit,
     /// The last one has left the stage last.
     pub(super) kept: Vec<Kept>,
+    /// The stored runs that this tab has not opened.
+    pub(super) of_other_tabs: Vec<Kept>,
+    /// The run that the user has deleted last.
+    pub(super) deleted: Option<Kept>,
     /// The highest number of a visit.
     pub(super) visits: u32,
     /// The numbers of the visits that a lecture has opened. It shows their answers, so they never give points.
@@ -39,11 +44,12 @@ pub struct Visit {
     pub(super) from: Option<u32>,
     /// If a blank run has taken the place of a log: the names of its files. Pasted lines have none.
     pub(super) lost_log: Option<String>,
+    pub(super) lasting: Lasting,
 }
 
 impl Visit {
     pub(super) const fn new(number: u32, activity: Activity) -> Self {
-        Self { number, activity, address: None, from: None, lost_log: None }
+        Self { number, activity, address: None, from: None, lost_log: None, lasting: Lasting::NotYet }
     }
 
     /// What stays of a log when its lines are gone. `None` for a run, and for a log that its address opens again.
@@ -60,6 +66,7 @@ impl Visit {
             address: self.address.clone(),
             from: self.from,
             lost_log: Some(names.join(signs().list)),
+            lasting: Lasting::NotYet,
         })
     }
 }
@@ -80,6 +87,8 @@ impl Activities {
             setting,
             now,
             kept: Vec::new(),
+            of_other_tabs: Vec::new(),
+            deleted: None,
             visits: 1,
             lecture_visits: Vec::new(),
             returning: None,
@@ -149,6 +158,12 @@ impl Activities {
     /// # Errors
     /// Says why it cannot begin. Nothing has changed then.
     pub fn open(&mut self, opening: Opening, session: &mut Session) -> Result<Opened, String> {
+        let is_made_from_stage = matches!(opening, Opening::Sandbox | Opening::Example { .. });
+        let lasting = if is_made_from_stage && self.stage_is_private(session) {
+            Lasting::Never
+        } else {
+            Lasting::NotYet
+        };
         let Begun { activity, session: begun, problem } = opening.begin(session, self.setting)?;
         // The browser's Back button must still lead to the slide of a lecture.
         let renews = self.now.activity.is_renewed_by(&activity) && !self.has_work(session) && self.counts();
@@ -158,7 +173,7 @@ impl Activities {
             from = self.now.from;
         }
         self.visits += 1;
-        self.exchange(Visit { from, ..Visit::new(self.visits, activity) }, begun, session);
+        self.exchange(Visit { from, lasting, ..Visit::new(self.visits, activity) }, begun, session);
         let problem = problem.or(self.arrive(session));
         if renews {
             self.kept.pop();
@@ -208,12 +223,16 @@ impl Activities {
             return false;
         }
         let was_guided = session.has_lesson() || session.has_task();
+        let was_private = self.stage_is_private(session);
         session.act(action);
         let closes = was_guided && !session.has_lesson() && !session.has_task();
         if closes {
             self.now.activity = Activity::Example;
             self.now.address = None;
             self.now.from = None;
+            if was_private {
+                self.now.lasting = Lasting::Never;
+            }
             self.events.push(Event::Closed);
         }
         closes
@@ -232,7 +251,7 @@ impl Activities {
     fn keep_displaced(&mut self, session: &mut Session) {
         for run in session.take_displaced() {
             self.visits += 1;
-            let visit = Visit::new(self.visits, Activity::Example);
+            let visit = Visit { lasting: Lasting::Never, ..Visit::new(self.visits, Activity::Example) };
             self.kept.insert(0, Kept { visit, has_work: true, run });
         }
     }

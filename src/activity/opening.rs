@@ -214,6 +214,7 @@ fn keep_protocol(before: &Session, session: &mut Session) {
     for action in session.actions_for(protocol) {
         session.act(action);
     }
+    session.take_as_start();
 }
 
 fn begin_course(entry: &Entry, place: usize, session: &mut Session) -> Result<(), String> {

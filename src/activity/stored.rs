@@ -9,17 +9,21 @@ use recraft_sim::hash::StableHasher;
 use recraft_sim::{codec_of_choice, codec_of_record};
 use recraft_worker::PlayedScenario;
 
+use super::lasting::Lasting;
 use super::{Activities, Activity, Asker, Kept, Question, Visit, Written};
 use crate::keep::{bytes_of, text_of};
 use crate::log_session::LogSession;
 
 /// It must go up with each change of the code below, and of that of [`Saved`].
-const VERSION: u64 = 11;
+const VERSION: u64 = 12;
 
 /// Whether a kept visit is stored.
 type Choice = fn(&Kept) -> bool;
 
 impl Activities {
+    /// How many of the first [texts](Self::texts) have everything that the user would miss.
+    pub const WHOLE_TEXTS: usize = 2;
+
     /// The texts to store, from the best to the shortest: everything, what the user would miss, the same without what Undo
     /// knows, and only the stage.
     pub fn texts<'a>(&'a self, session: &'a Session) -> impl Iterator<Item = String> + 'a {
@@ -31,24 +35,20 @@ impl Activities {
         choices.into_iter().map(move |(is_chosen, has_undo)| {
             let kept = self.kept.iter().filter(|kept| is_chosen(kept));
             let all = kept.map(|kept| (&kept.visit, kept.has_work, &kept.run));
-            let mut bytes = Vec::new();
-            write_number(VERSION, &mut bytes);
-            self.visits.write(&mut bytes);
+            let mut bytes = beginning(self.visits);
             for (visit, has_work, run) in all.chain([(&self.now, has_work, &run)]) {
                 let instead = visit.instead_of_log();
                 let visit = instead.as_ref().unwrap_or(visit);
-                if visit.activity.has_run() {
-                    visit.write(&mut bytes);
-                    has_work.write(&mut bytes);
-                    if has_undo {
-                        run.write(&mut bytes);
-                    } else {
-                        run.without_undo().write(&mut bytes);
-                    }
+                if !visit.activity.has_run() {
+                    continue;
+                }
+                if has_undo {
+                    write_visit(visit, has_work, run, &mut bytes);
+                } else {
+                    write_visit(visit, has_work, &run.without_undo(), &mut bytes);
                 }
             }
-            bytes.extend(checksum(&bytes));
-            text_of(bytes)
+            with_checksum(bytes)
         })
     }
 
@@ -62,12 +62,42 @@ impl Activities {
     }
 }
 
+/// A run that outlasts its tab. It has the form of a tab with one visit, so that it opens in later versions, too.
+pub(super) fn text_of_run(run: &Saved) -> String {
+    let mut bytes = beginning(1);
+    write_visit(&Visit::new(1, Activity::Free), true, run, &mut bytes);
+    with_checksum(bytes)
+}
+
+pub(super) fn read_run(text: &str) -> Option<Saved> {
+    let (_, mut kept) = read(text)?;
+    Some(kept.pop()?.run)
+}
+
+fn beginning(highest_visit: u32) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    write_number(VERSION, &mut bytes);
+    highest_visit.write(&mut bytes);
+    bytes
+}
+
+fn write_visit(visit: &Visit, has_work: bool, run: &Saved, out: &mut Vec<u8>) {
+    visit.write(out);
+    has_work.write(out);
+    run.write(out);
+}
+
+fn with_checksum(mut bytes: Vec<u8>) -> String {
+    bytes.extend(checksum(&bytes));
+    text_of(bytes)
+}
+
 fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
     let bytes = bytes_of(text)?;
     let (bytes, _) = bytes.split_last_chunk().filter(|(bytes, sum)| checksum(bytes) == **sum)?;
     let mut from = Reader::of_own(bytes);
     let version = from.number().ok()?;
-    let read_run = match version {
+    let read_saved = match version {
         1 => Saved::read_without_role,
         // Version 2 is the same, but its runs have no names.
         2 | 4 => Saved::read_without_choice,
@@ -77,28 +107,34 @@ fn read(text: &str) -> Option<(u32, Vec<Kept>)> {
         7 => Saved::read_without_notes,
         8 => Saved::read_without_undo,
         9 => Saved::read_without_attempted_rule,
-        10 | VERSION => Saved::read,
+        10..=VERSION => Saved::read,
         _ => return None,
     };
-    let read_visit = if version < 5 { read_visit_without_log } else { Visit::read };
     let visits = u32::read(&mut from).ok()?;
     let mut kept = Vec::new();
     while from.end().is_err() {
-        let visit = read_visit(&mut from).ok()?;
+        let visit = read_visit(&mut from, version).ok()?;
         let has_work = bool::read(&mut from).ok()?;
-        kept.push(Kept { visit, has_work, run: read_run(&mut from).ok()? });
+        kept.push(Kept { visit, has_work, run: read_saved(&mut from).ok()? });
     }
     Some((visits, kept))
 }
 
-fn read_visit_without_log(from: &mut Reader<'_>) -> Result<Visit, Unreadable> {
-    Ok(Visit {
-        number: Codec::read(from)?,
-        activity: Codec::read(from)?,
-        address: Codec::read(from)?,
-        from: Codec::read(from)?,
-        lost_log: None,
-    })
+fn read_visit(from: &mut Reader<'_>, version: u64) -> Result<Visit, Unreadable> {
+    if version >= 12 {
+        return Visit::read(from);
+    }
+    let mut visit = Visit::new(Codec::read(from)?, Codec::read(from)?);
+    visit.address = Codec::read(from)?;
+    visit.from = Codec::read(from)?;
+    if version >= 5 {
+        visit.lost_log = Codec::read(from)?;
+    }
+    // Such a run can be from a log.
+    if matches!(visit.activity, Activity::Example) {
+        visit.lasting = Lasting::Never;
+    }
+    Ok(visit)
 }
 
 fn checksum(bytes: &[u8]) -> [u8; 8] {
@@ -152,7 +188,7 @@ impl Codec for Box<Written> {
     }
 }
 
-codec_of_record!(Visit { number, activity, address, from, lost_log });
+codec_of_record!(Visit { number, activity, address, from, lost_log, lasting });
 codec_of_record!(Question { link, template, seed, fingerprint, right, in_quiz });
 codec_of_choice!(Asker { 0 => Reader, 1 => Author, 2 => Host });
 codec_of_choice!(Activity {

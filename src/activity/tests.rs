@@ -18,6 +18,7 @@ use recraft_sim::rng::Rng;
 use recraft_worker::{Answer, LogFile, Request, read_log, serve};
 
 use super::*;
+use crate::keep;
 use crate::log_session::Log;
 
 const LESSON: &str = "02-leader-election";
@@ -445,6 +446,23 @@ fn a_link_of_a_caption_and_a_log_have_a_way_back() {
         lab.open(lab.of_library("figure-8"));
         assert_eq!(came_from(&lab), None, "no caption leads there");
         assert_eq!(lab.activities.kept.is_empty(), setting != Setting::Page);
+    }
+}
+
+#[test]
+fn a_run_that_is_made_from_a_log_goes_with_the_tab() {
+    for is_from_log in [true, false] {
+        keep::clear();
+        let mut lab = Lab::new(Setting::Page);
+        lab.open(WAYS[if is_from_log { 11 } else { 0 }](&lab));
+        // The second run is made from the first one.
+        for _ in 0..2 {
+            lab.open(WAYS[2](&lab));
+            lab.reload();
+            lab.act(crash(1));
+        }
+        assert!(lab.activities.store_lasting_runs(&lab.session));
+        assert_eq!(keep::run_keys().len(), if is_from_log { 0 } else { 2 });
     }
 }
 

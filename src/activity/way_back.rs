@@ -148,6 +148,7 @@ impl Activities {
 
     /// Begins to bring a kept visit back. [`Self::go_on`] does the rest. Does nothing if there is no such visit.
     pub fn go_back(&mut self, number: u32, shelves: Shelves<'_>, session: &Session) {
+        self.adopt(number);
         self.returning = self.kept(number).map(|kept| {
             let setup = kept.run.history().setup();
             let opening = kept.visit.activity.opening(shelves, setup);

@@ -133,8 +133,9 @@ impl App {
         }
     }
 
-    /// Takes the progress, the answers and the lectures that other tabs have stored. An open hand-in gets all of them.
+    /// Takes the runs, the progress, the answers and the lectures that other tabs have stored. An open hand-in gets all of them.
     pub fn take_stored_work(&mut self) {
+        self.page.read_lasting_runs();
         self.course.read_progress();
         self.hand_in.refresh();
         self.lectures.refresh(&mut self.page);

@@ -57,13 +57,13 @@ impl App {
         self.perform(effect);
     }
 
-    /// Handles a press that stands for several actions. In the Sandbox, one Undo takes all its commands back.
+    /// Handles a press that stands for several actions. One Undo takes all its commands back.
     pub fn input_all(&mut self, actions: Vec<Action>) {
         let command_of =
             |action: &Action| if let Action::Do(command) = action { Some(command.clone()) } else { None };
         let commands: Option<Vec<_>> = actions.iter().map(command_of).collect();
         match commands {
-            Some(commands) if commands.len() > 1 && self.page.session.has_undo_stack() => {
+            Some(commands) if commands.len() > 1 => {
                 self.input(Action::DoAll(commands).into(), Source::Button);
             }
             _ => {

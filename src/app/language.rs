@@ -2,16 +2,11 @@
 
 use recraft_i18n::t;
 
-use crate::activity::Activity;
 use crate::browser;
-use crate::features::sharing::model::NewLink;
 use crate::keep;
 use crate::page::browser_tab::{options, with_language, without};
 
 use super::App;
-
-/// Some browsers do not accept longer addresses. Then the run starts again.
-const LINK_MAX: usize = 30_000;
 
 impl App {
     /// Says why the page is in English, if the reader has chosen another language.
@@ -43,6 +38,12 @@ impl App {
                 "Changing the language would lose your lecture, because your browser cannot store it. Save it as a file, reload the page, and try again."
             ));
         }
+        if !self.page.prepare_reload() {
+            self.page.places.open(None);
+            return self.page.complain(t!(
+                "Changing the language would lose your work, because your browser cannot store it. Keep it with Share or Hand in, reload the page, and try again."
+            ));
+        }
         keep::LANGUAGE.set(Some(name));
         // If the browser does not store the language, the URL carries it.
         let is_stored = keep::LANGUAGE.get().as_deref() == Some(name);
@@ -56,29 +57,13 @@ impl App {
             browser::replace_entry(browser::entry().as_deref(), &without(&browser::place(), "lang="));
         }
         self.page.enter_address(true);
-        if (self.page.knows_address() && self.page.store()) || self.lectures.presentation.is_some() {
-            let place = with_language(&browser::place(), language.as_deref());
-            let query = options(&place).collect::<Vec<_>>().join("&");
-            if !is_stored {
-                // Navigating would create a new history entry, which does not name the stored run.
-                browser::replace_entry(browser::entry().as_deref(), &place);
-            }
-            return browser::reload_with(&query, &browser::fragment());
+        self.page.store();
+        let place = with_language(&browser::place(), language.as_deref());
+        let query = options(&place).collect::<Vec<_>>().join("&");
+        if !is_stored {
+            // Navigating would create a new history entry, which does not name the stored run.
+            browser::replace_entry(browser::entry().as_deref(), &place);
         }
-        // Without the tab's storage, only the address can carry the lesson or the present branch.
-        let query = browser::query();
-        let keeps = |option: &&str| !["lang=", "lesson="].iter().any(|start| option.starts_with(start));
-        let mut kept: Vec<String> = options(&query).filter(keeps).map(str::to_owned).collect();
-        let link = match self.page.activity() {
-            // The reader's progress in the lesson is stored.
-            lesson @ Activity::Course(_) => {
-                kept.extend(lesson.option());
-                None
-            }
-            _ => NewLink::of(&self.page.session, false, self.page.places.open_view()).ok(),
-        };
-        let link = link.map(|link| link.text(None)).filter(|link| link.len() <= LINK_MAX).unwrap_or_default();
-        kept.extend(language);
-        browser::reload_with(&kept.join("&"), &link);
+        browser::reload_with(&query, &browser::fragment());
     }
 }

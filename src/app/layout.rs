@@ -43,7 +43,6 @@ use crate::features::what_if::view::watched;
 use crate::msg::{Column, Msg, PresenterPanel, Section, Tab};
 use crate::ui::element::{Element, div, el, fragment, p};
 use crate::ui::memo::memo;
-use crate::ui::notice::notice;
 use crate::ui::press::leave_presenter_view;
 
 impl App {
@@ -140,10 +139,7 @@ impl App {
             advice: Some(t!("Use the arrow keys to choose a node. Enter crashes it, or restarts it.")),
             ..self.outline_props()
         });
-        let above = fragment()
-            .child(self.targets())
-            .child(outline)
-            .child(self.page.notice.as_ref().map(|text| notice(text, None, on)));
+        let above = fragment().child(self.targets()).child(outline).child(self.stage_notes());
         let stage = plain_stage(&self.stage, &self.page, above.into());
         let page = self
             .root()

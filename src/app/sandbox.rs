@@ -9,6 +9,7 @@ use recraft_session::{Action, Preset, Travel};
 
 use super::App;
 use crate::activity::{Activity, Opening};
+use crate::features::this_run::earlier;
 use crate::keep;
 use crate::msg::{Dialog, LanesMsg, Msg, RulebookMsg, RulesMsg, StageMsg, StartLogsMsg};
 
@@ -80,13 +81,15 @@ impl App {
         }
         self.what_if.stay_closed();
         if let Some(kept) = self.page.activities.sandbox_run() {
-            self.go_back(kept.visit.number);
-        } else if self.page.is_first_screen() {
+            return self.go_back(kept.visit.number);
+        }
+        if self.page.is_first_screen() {
             self.leave_first_screen();
         } else {
             self.page.start(Preset::default(), None);
             self.page.let_time_run();
         }
+        earlier::offer(&mut self.page);
     }
 
     /// Hands the run of a lesson to the Sandbox. Time goes on from the same moment.

@@ -88,7 +88,7 @@ impl App {
         entries.push(named(t!("Add to lecture"), t!("Page"), Msg::AddToLecture));
         entries.extend(self.what_if_entry());
         entries.extend(self.doors_and_views());
-        entries.extend(self.page.activities.runs().map(|kept| Entry {
+        entries.extend(self.page.activities.earlier_runs().map(|kept| Entry {
             title: kept.run.title().into(),
             about: about(kept),
             kind: t!("Earlier run"),

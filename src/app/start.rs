@@ -24,6 +24,7 @@ use crate::features::practice::Practice;
 use crate::features::rules::RuleEditor;
 use crate::features::sharing::{self, Sharing};
 use crate::features::tasks::hand_in::HandIn;
+use crate::features::this_run::earlier;
 use crate::features::you::You;
 use crate::keep;
 use crate::msg::{LessonsMsg, Msg, UpdateMsg};
@@ -131,6 +132,9 @@ pub fn app(on: &Callback<Msg>) -> App {
         app.what_if.restore_without_run(&app.page);
     }
     app.report_missing_language();
+    if is_plain && stored.is_none() && !app.page.session.has_lesson() {
+        earlier::offer(&mut app.page);
+    }
     app
 }
 
@@ -181,6 +185,7 @@ fn start_load(start: &Start, query: &str, session: &mut Session) -> Result<(), S
         t!("only a new run can start with clients")
     } else {
         session.act(Action::Do(Command::Load { clients: start.load, pause_us: LOAD_PAUSE_US }));
+        session.take_as_start();
         let Some(why) = session.complaint() else { return Ok(()) };
         without_full_stop(why)
     };

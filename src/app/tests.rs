@@ -28,6 +28,7 @@ mod input_table;
 mod keeping;
 mod lab;
 mod lanes;
+mod lasting_runs;
 mod lessons;
 mod marking;
 mod messages;

@@ -4,7 +4,6 @@ use yew::Html;
 
 use crate::browser;
 use crate::features::update::{Update, offer};
-use crate::keep;
 use crate::msg::{Msg, UpdateMsg};
 
 use super::App;
@@ -50,8 +49,7 @@ impl App {
             self.update = Some(Update::Offered);
             return;
         }
-        self.page.store_work();
-        if keep::has_unstored_work() || !self.lectures.prepare_reload() {
+        if !self.page.prepare_reload() || !self.lectures.prepare_reload() {
             self.update = Some(Update::Refused);
             return;
         }

@@ -38,6 +38,16 @@ pub fn keys(storage: Storage) -> Vec<String> {
     (0..storage.length().unwrap_or(0)).filter_map(|place| storage.key(place).ok()?).collect()
 }
 
+/// Asks the browser not to delete the storage by itself. It may refuse, or ask the user.
+pub fn ask_to_keep_storage() {
+    // Without HTTPS, the browser has no manager of the storage.
+    if let Some(window) = super::window()
+        && window.is_secure_context()
+    {
+        _ = window.navigator().storage().persist();
+    }
+}
+
 /// Calls `on_change` with the key that another tab has changed, or with `None` if it has deleted all.
 pub fn on_change(on_change: impl Fn(Option<String>) + 'static) -> Option<Listener> {
     let window = super::window()?;

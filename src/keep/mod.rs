@@ -8,6 +8,7 @@
 //! | [`LastWins`] | the person: all tabs share it, and it outlasts them | the later one counts |
 //! | [`Merged`] | the person | become one, by the rule of its [`Merge`] |
 //! | [`TypedText`] | the tab, and the person gets a copy | both stay: each tab shows its own, and can bring the other one back |
+//! | [`RunKey`] | the person | both stay, as two runs |
 //!
 //! The storage can be full or forbidden. Then everything works until the next reload, and the page warns once.
 //!
@@ -19,6 +20,8 @@
 
 mod merged;
 mod of_tab;
+mod persistence;
+mod runs;
 mod student;
 #[cfg(test)]
 mod test_storage;
@@ -39,6 +42,8 @@ use crate::browser::storage::{Storage, on_change};
 
 pub use merged::{Merge, Merged, MergedKey};
 pub use of_tab::{BesideVisits, OfTab, bytes_of, text_of};
+pub use persistence::protect_work;
+pub use runs::{RUN_CHARACTERS_MAX, RUNS_MAX, RunKey, run_keys, store_run};
 pub use student::{Student, forget_student};
 #[cfg(test)]
 pub use test_storage::{make_full, make_local_full, use_tab};
@@ -53,7 +58,7 @@ thread_local! {
     static HAS_UNSTORED_WORK: Cell<bool> = const { Cell::new(false) };
 }
 
-/// The browser has refused something that the user would miss.
+/// The browser has refused something other than a run, and a reload would lose it.
 pub fn note_unstored_work() {
     HAS_UNSTORED_WORK.set(true);
 }
@@ -89,12 +94,13 @@ pub fn those_that_fit<'a>(texts: impl IntoIterator<Item = &'a String>) -> Vec<&'
     fitting
 }
 
-/// Calls `on_news` when another tab has changed something that is [`Merged`], or has begun for the next [`Student`].
+/// Calls `on_news` when another tab has changed a run or something that is [`Merged`], or has begun for the next [`Student`].
 pub fn on_other_tab(on_news: impl Fn() + 'static) -> Option<Listener> {
     on_change(move |key| {
         if key.is_none_or(|key| {
             key == STUDENT_MARK.0
                 || key == LECTURES.0
+                || key.starts_with(RUNS)
                 || MERGED_OF_STUDENT.iter().any(|merged| key.split(' ').next() == Some(merged.0))
         }) {
             on_news();

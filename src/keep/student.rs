@@ -9,7 +9,7 @@ pub struct Student {
 }
 
 impl Student {
-    pub(super) fn present() -> Self {
+    pub fn present() -> Self {
         Self { mark: STUDENT_MARK.get() }
     }
 

@@ -23,6 +23,8 @@ pub const STUDENT_OF_PLATFORM: OfTab = OfTab::named("recraft-student");
 /// It changes when the next student begins. The tab notes for whom it has its things.
 pub(super) const STUDENT_MARK: LastWins = LastWins("recraft-next-student");
 pub(super) const STUDENT_MARK_OF_TAB: OfTab = OfTab::named("recraft-next-student");
+/// When the browser first had work that is worth keeping, until the lab has asked it to keep the storage.
+pub(super) const FIRST_WORK: LastWins = LastWins("recraft-first-work");
 /// The phrases that were used last. The next log is read with them.
 pub const USED_PHRASES: LastWins = LastWins("log-phrases");
 
@@ -71,6 +73,9 @@ pub const TYPED_PHRASES: OfTab = OfTab::named("recraft-typed-phrases");
 /// The timers that the user has typed for an outage.
 pub const OUTAGE_TIMERS: OfTab = OfTab::named("recraft-outage-timers");
 
+/// How the keys of the runs that outlast their tab begin.
+pub(super) const RUNS: &str = "recraft-run-";
+
 /// How the keys of the visits begin. Each address that the user opens in a tab has its own.
 pub const VISITS: &str = "recraft-visits-";
 
@@ -99,5 +104,13 @@ pub(super) fn is_of_student(key: &str) -> bool {
         || key == FIRST_SENDER.0
         || MERGED_OF_STUDENT.iter().any(|merged| merged.0 == key)
         || key.starts_with(RULE_TEXTS)
+        || key.starts_with(RUNS)
         || key.starts_with(VISITS)
+}
+
+/// Whether a key of the person's storage has something that they have made, and not only a choice or their place in a lesson.
+pub(super) fn is_work(key: &str) -> bool {
+    let texts = [LESSON_TEXT, LOGS_TEXT, EXPERIMENT_TEXT];
+    [WORK.0, LECTURES.0, RULE_TEXTS, RUNS].iter().any(|beginning| key.starts_with(beginning))
+        || texts.iter().any(|text| text.0 == key)
 }

@@ -8,9 +8,9 @@
 
 use recraft_i18n::t;
 
-use crate::activity::Activity;
+use crate::activity::{Activities, Activity};
 use crate::browser::{self, Listener};
-use crate::keep::{self, BesideVisits, OfTab};
+use crate::keep::{self, BesideVisits, OfTab, Student};
 use crate::msg::Msg;
 
 use super::Page;
@@ -24,8 +24,11 @@ const ASK: &str = "ask=";
 
 pub struct BrowserTab {
     key: String,
+    student: Student,
     /// The title of the page without that of a lesson.
     title: String,
+    /// Whether the browser has refused a run that the user would miss.
+    has_unstored_run: bool,
     has_warned_of_storage: bool,
     slide: Option<SlideEntry>,
     /// The URL from `#` on, as the page has last read or written it. The browser reports a new one only a moment later.
@@ -71,7 +74,9 @@ impl Page {
         let on = self.on.clone();
         let tab = BrowserTab {
             key: stored.map_or_else(fresh, str::to_owned),
+            student: Student::present(),
             title: browser::title(),
+            has_unstored_run: false,
             has_warned_of_storage: false,
             slide: None,
             known_fragment: fragment(&browser::place()).into(),
@@ -82,6 +87,8 @@ impl Page {
             browser::replace_entry(None, &browser::place());
         }
         self.tab = Some(tab);
+        self.read_lasting_runs();
+        self.protect_work();
         visit
     }
 
@@ -98,30 +105,71 @@ impl Page {
         Some(())
     }
 
-    /// Stores the visits and the view. Returns whether the browser has taken at least the visit on the stage.
-    pub fn store(&self) -> bool {
-        let Some(tab) = &self.tab else { return false };
-        let view = self.places.stored();
-        let stored = keep::visits(&tab.key);
-        self.activities.texts(&self.session).any(|visits| stored.set_text(&format!("{view}\n{visits}")))
+    /// Whether runs outlast the tab. In a frame, the lab is a part of another site, such as a learning platform.
+    fn keeps_runs(&self) -> bool {
+        self.tab.as_ref().is_some_and(|tab| !tab.student.has_left()) && !browser::is_framed()
     }
 
-    /// The same after the user has done something. If the address could not be opened, a reload tries it again, until the user
+    /// Takes the runs that other tabs and earlier visits have stored.
+    pub fn read_lasting_runs(&mut self) {
+        if self.keeps_runs() {
+            self.activities.read_lasting_runs();
+        }
+    }
+
+    fn protect_work(&self) {
+        if self.keeps_runs() {
+            keep::protect_work();
+        }
+    }
+
+    /// Stores the visits and the view. Returns whether a reload would bring back every run that the user would miss.
+    pub fn store(&mut self) -> bool {
+        // The visits name the stored runs, so these come first.
+        let has_refused_run = self.keeps_runs() && !self.activities.store_lasting_runs(&self.session);
+        let Some(tab) = &mut self.tab else { return false };
+        tab.has_unstored_run |= has_refused_run;
+        let view = self.places.stored();
+        let stored = keep::visits(&tab.key);
+        let taken = self
+            .activities
+            .texts(&self.session)
+            .position(|visits| stored.set_text(&format!("{view}\n{visits}")));
+        let has_work = self.activities.has_work(&self.session) || self.activities.runs().next().is_some();
+        !has_work || taken.is_some_and(|index| index < Activities::WHOLE_TEXTS)
+    }
+
+    pub fn store_before_leaving(&mut self) {
+        self.activities.reclaim_run();
+        self.store();
+    }
+
+    /// Stores everything after the user has done something. If the address could not be opened, a reload tries it again, until the user
     /// has worked on the run that the page shows instead.
-    pub fn store_work(&mut self) {
-        let has_work = self.activities.has_work(&self.session);
-        if has_work {
+    pub fn store_work(&mut self) -> bool {
+        if self.activities.has_work(&self.session) {
             self.name_entry();
         }
-        if !self.store() && has_work {
-            keep::note_unstored_work();
+        let is_stored = self.store();
+        if let Some(tab) = &mut self.tab {
+            tab.has_unstored_run |= !is_stored;
         }
+        self.protect_work();
+        is_stored
+    }
+
+    /// Stores the work, and returns whether a reload loses none of it. The lab must not reload itself otherwise.
+    pub fn prepare_reload(&mut self) -> bool {
+        self.store_work() && !keep::has_unstored_work()
     }
 
     /// Says once that the browser does not take the user's work. Returns whether it has said so now.
     pub fn warn_of_unstored_work(&mut self) -> bool {
         let Some(tab) = &mut self.tab else { return false };
-        if tab.has_warned_of_storage || self.notice.is_some() || !keep::has_unstored_work() {
+        if tab.has_warned_of_storage
+            || self.notice.is_some()
+            || !(tab.has_unstored_run || keep::has_unstored_work())
+        {
             return false;
         }
         tab.has_warned_of_storage = true;
@@ -180,9 +228,7 @@ impl Page {
             self.enter_address(true);
         } else if number.is_some_and(|number| self.activities.kept(number).is_some()) {
             return number;
-        } else if self.store()
-            || !(self.activities.has_work(&self.session) || self.activities.runs().count() > 0)
-        {
+        } else if self.store() && !keep::has_unstored_work() {
             // Only its address is left.
             browser::reload();
         } else {

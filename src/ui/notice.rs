@@ -11,8 +11,8 @@ use crate::ui::element::{button, div, el};
 
 /// The id of the button that opens the user's own run again.
 pub const HOME: &str = "come-home";
-/// The id of the button that brings a note or a branch back.
-pub const UNDO_DELETION: &str = "undo-deletion";
+/// The id of Undo or Redo in a notice.
+pub const REVERSAL: &str = "reversal";
 
 /// `way_out` is a button that deals with the matter.
 pub fn notice(text: &AttrValue, way_out: Option<Html>, on: &Callback<Msg>) -> Html {

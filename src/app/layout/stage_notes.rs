@@ -1,15 +1,17 @@
 //! The notice on top of the stage, with the button that leads on from it.
 
+use recraft_history::undo::Direction;
 use recraft_i18n::t;
 use recraft_session::input::Intent;
 use recraft_session::{Travel, question_counts};
 use yew::prelude::*;
 
 use crate::app::App;
+use crate::features::this_run::earlier;
 use crate::msg::Msg;
 use crate::page::{lesson_closed, run_is_back};
 use crate::ui::element::button;
-use crate::ui::notice::{UNDO_DELETION, notice, way_home};
+use crate::ui::notice::{REVERSAL, notice, way_home};
 use crate::ui::press::{intend, press};
 
 impl App {
@@ -33,17 +35,22 @@ impl App {
                     .into(),
             );
         }
+        if let Some(button) = earlier::button_of_notice(text, &self.page) {
+            return Some(button.into());
+        }
         if let Some((edition, msg)) = self.page.offer_of_edition(text) {
             let add = button("button").id("use-edition").on_click(press(on, msg));
             return Some(add.child(t!("Use edition {edition}", edition)).into());
         }
-        if self.page.session.latest_deletion().is_some_and(|deletion| deletion == text) {
+        if self.page.session.report() == Some(text)
+            && let Some(direction) = self.page.session.reversal()
+        {
+            let (word, travel) = match direction {
+                Direction::Undo => (t!("Undo"), Travel::Undo),
+                Direction::Redo => (t!("Redo"), Travel::Redo),
+            };
             return Some(
-                button("button")
-                    .id(UNDO_DELETION)
-                    .on_click(intend(on, Intent::Seek(Travel::Undo)))
-                    .child(t!("Undo"))
-                    .into(),
+                button("button").id(REVERSAL).on_click(intend(on, Intent::Seek(travel))).child(word).into(),
             );
         }
         // It is far from the main button, so that one press too many cannot reach it.

@@ -1,6 +1,6 @@
 //! After a scenario or lesson has ended, the cluster works: a write gets a response.
 
-use recraft_session::{Action, Hold, LessonStep, Preset, Session, Speed, Travel};
+use recraft_session::{Action, Hold, LessonStep, Preset, Session, Speed};
 use recraft_sim::command::Command;
 
 use crate::features::lessons::course::english;
@@ -102,7 +102,7 @@ fn the_release_after_a_scenario_is_recorded_as_a_command() {
     let replayed = played.run().play(played.world().now_us());
     assert_eq!(replayed.full_hash(), played.world().full_hash());
     assert!(!played.is_changed(), "the reader has not changed anything");
-    played.act(Action::Travel(Travel::Undo));
+    played.go_back(played.history().before_last_command().unwrap());
     assert_eq!(played.hold(), Some(Hold::Everything));
     let until_us = played.world().now_us() + 1_000_000;
     play_until(&mut played, until_us);

@@ -28,6 +28,8 @@ fn the_editor_names_the_lost_writes_before_the_recovery_and_a_reload_keeps_the_r
     }
     let before = lab.session().run();
     lab.run("#recover");
+    // A second click can come before the button is gone.
+    lab.send(Msg::Act(Action::Recover(ClusterId(1), [NodeId(3)].into_iter().collect())));
     assert!(lab.session().world().checks().first_violation().is_some());
     lab.send(Msg::Act(Action::Travel(Travel::Undo)));
     assert_eq!(lab.session().run(), before, "one undo takes the whole recovery back");

@@ -104,7 +104,7 @@ fn after_a_reload_the_pins_are_found_in_slices() {
     again.finish_replays();
     again.refresh();
     assert_eq!((again.lanes().now().pins.len(), again.undoable().as_deref()), (4, Some("crash n3")));
-    assert!(again.history().undoes_edit());
+    assert!(again.history().before().is_some(), "the command is an edit");
 }
 
 #[test]

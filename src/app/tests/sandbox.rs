@@ -63,3 +63,28 @@ fn a_scenario_with_held_messages_stays_at_its_moment_in_the_sandbox() {
     assert!(lab.session().has_pins() && !lab.session().playback().is_moving());
     assert_eq!(lab.session().world().now_us(), now_us);
 }
+
+#[test]
+fn next_step_follows_a_write_to_its_end_and_then_says_that_nothing_follows() {
+    let mut lab = Lab::open("?preset=five&seed=3&chance=keyed");
+    lab.run("#next-step #next-step #next-step #offer-write");
+    for _ in 0..10 {
+        lab.run("#next-step");
+        assert_eq!(lab.notice(), "");
+        if lab.text("next-step") == "No more steps" {
+            break;
+        }
+    }
+    let world = lab.session().world();
+    assert!(
+        world.active_nodes().all(|node| node.machine().data.len() == 1),
+        "every node has applied the write"
+    );
+    assert!(world.clients().all(|client| client.outstanding.is_none()), "the client has its answer");
+    let end = lab.session().history().moment();
+    lab.run("#next-step");
+    assert_eq!((lab.text("next-step").as_str(), lab.notice()), ("No more steps", ""));
+    assert_eq!(lab.session().history().moment(), end);
+    lab.run("#offer-fault");
+    assert_eq!(lab.text("next-step"), "Next step");
+}

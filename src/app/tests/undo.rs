@@ -1,11 +1,14 @@
 //! One Undo for commands, edits, notes and branches.
 
-use recraft_history::BranchId;
 use recraft_history::edit::{Edit, PinId};
 use recraft_history::undo::UNDO_MAX;
+use recraft_history::{BranchId, Moment, Note};
 use recraft_protocol::types::NodeId;
+use recraft_scenario::lesson::script;
+use recraft_scenario::write::write_with_notes;
+use recraft_scenario::{parse, play};
 use recraft_session::branches::branches;
-use recraft_session::{Action, LessonStep, PinAction, Preset, Saved, Session, Travel};
+use recraft_session::{Action, LessonStep, PinAction, Preset, Saved, Session, TaskStep, Travel};
 use recraft_sim::codec;
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
@@ -18,7 +21,7 @@ const FOUR_PINS: &str = include_str!("four-pins.scenario");
 const CRASH_OF_N4: PinId = PinId(1);
 
 impl Lab {
-    fn add_note(&mut self, text: &str) -> u32 {
+    pub(super) fn add_note(&mut self, text: &str) -> u32 {
         self.send(Msg::Lanes(LanesMsg::AddNote));
         let Some(LaneItem::Note(id)) = self.app.lanes.selected else { panic!("no card of a note") };
         for end in 1..=text.len() {
@@ -72,7 +75,7 @@ fn each_removed_note_comes_back() {
     for id in [lab.add_note("one"), lab.add_note("two")] {
         lab.send(Msg::Lanes(LanesMsg::RemoveNote(id)));
     }
-    lab.run("#undo-deletion reload Undo");
+    lab.run("#reversal reload Undo");
     assert_eq!((lab.note_texts(), lab.session().run()), (vec!["one", "two"], run));
 }
 
@@ -87,7 +90,7 @@ fn a_deleted_branch_comes_back_with_its_name_and_the_edits_before_it_can_be_undo
     let before = branches(lab.session().history());
     lab.travel(Travel::Remove(BranchId(3)));
     assert_eq!(lab.notice(), "The branch “keep me” is deleted.");
-    assert!(lab.controls().contains_key("undo-deletion"));
+    assert!(lab.controls().contains_key("reversal"));
     lab.run("reload Undo");
     assert_eq!(branches(lab.session().history()), before);
 
@@ -104,11 +107,106 @@ fn a_deleted_branch_comes_back_with_its_name_and_the_edits_before_it_can_be_undo
 }
 
 #[test]
-fn undo_of_an_edit_leaves_the_cursor_at_its_time() {
+fn undo_and_redo_of_an_edit_show_what_the_user_saw_before_and_after_it() {
     let mut lab = Lab::with_scenario(FOUR_PINS);
-    lab.drop_pin(CRASH_OF_N4, 900_000);
-    lab.run("Undo");
-    assert_eq!((lab.time_of(CRASH_OF_N4), lab.session().world().now_us()), (800_000, 900_000));
+    lab.send(Msg::Lanes(LanesMsg::GoTo(900_000)));
+    let before = stage(lab.session());
+    lab.drop_pin(CRASH_OF_N4, 600_000);
+    let after = stage(lab.session());
+    assert!(!lab.session().world().server(NodeId(4)).unwrap().is_up());
+    lab.run("#lanes-undo");
+    assert_eq!((lab.time_of(CRASH_OF_N4), stage(lab.session())), (800_000, before));
+    lab.run("#lanes-redo");
+    assert_eq!((lab.time_of(CRASH_OF_N4), stage(lab.session())), (600_000, after));
+}
+
+#[test]
+fn the_notice_of_undo_offers_redo_and_the_other_way_round() {
+    let mut lab = Lab::led("three");
+    lab.run("1 c Undo");
+    assert_eq!((lab.notice(), lab.text("reversal").as_str()), ("Undone: crash n1.", "Redo"));
+    lab.run("#reversal");
+    assert_eq!((lab.notice(), lab.text("reversal").as_str()), ("Redone: crash n1.", "Undo"));
+}
+
+#[test]
+fn only_small_moves_of_a_pin_are_undone_together() {
+    let mut lab = Lab::with_scenario(FOUR_PINS);
+    let moves =
+        [(0, None), (1_500_000, None), (1_501_000, None), (1_502_000, None), (1_502_000, Some(NodeId(2)))];
+    for (at_us, node) in moves {
+        lab.send(Msg::Act(Action::Pin(PinAction::Adjust { pin: CRASH_OF_N4, at_us, node })));
+        lab.wait();
+    }
+    assert_eq!(lab.session().history().branches().count(), 2);
+    for at_us in [1_502_000, 1_500_000, 0, 800_000] {
+        lab.run("Undo");
+        let pin = &lab.session().lanes().pin(CRASH_OF_N4).unwrap().pin;
+        assert_eq!((pin.at_us, pin.node()), (at_us, Some(NodeId(4))));
+    }
+}
+
+#[test]
+fn a_figure_undoes_the_readers_commands_and_leaves_those_of_its_author() {
+    let mut lab = Lab::open("embed?preset=figure-3&controls=all");
+    lab.app.page.session.reach(3_000_000);
+    let (run, before) = (lab.session().run(), stage(lab.session()));
+    assert!(!run.commands.is_empty());
+    lab.command(Command::Crash { node: NodeId(2) });
+    let after = stage(lab.session());
+    lab.run("#undo #undo");
+    assert_eq!(
+        (lab.notice(), lab.session().run(), stage(lab.session())),
+        ("There is nothing to undo.", run, before)
+    );
+    lab.run("#redo");
+    assert_eq!(stage(lab.session()), after);
+}
+
+#[test]
+fn undo_brings_an_attempt_back_after_the_task_is_started_again() {
+    let mut lab = Lab::open("?lesson=stop-a-cluster");
+    lab.run("#move-n1 #move-n2");
+    let attempt = stage(lab.session());
+    lab.send(Msg::Act(Action::Task(TaskStep::Again)));
+    lab.run("reload #task-undo");
+    assert_eq!((lab.notice(), stage(lab.session())), ("Undone: start again.", attempt));
+    lab.run("#task-undo");
+    assert_eq!((lab.notice(), lab.session().task().unwrap().actions.len()), ("Undone: crash n2.", 1));
+}
+
+#[test]
+fn a_note_is_shared_over_the_state_that_its_author_saw() {
+    let mut lab = Lab::led("five");
+    let mut seen = Vec::new();
+    let mut ids = Vec::new();
+    for node in [1, 2] {
+        ids.push(lab.add_note(&format!("n{node} is up")));
+        seen.push(lab.session().history().moment());
+        lab.command(Command::Crash { node: NodeId(node) });
+    }
+    // A drag that is cancelled ends where it began.
+    for at_us in [0, seen[0].at_us] {
+        lab.send(Msg::Lanes(LanesMsg::MoveNote(ids[0], at_us)));
+    }
+    assert_eq!(lab.session().history().moment(), seen[0]);
+    lab.run("reload");
+    let text = write_with_notes(&lab.session().run(), 0, lab.session().notes());
+    let script = script(play(&parse(&text).unwrap()));
+    assert_eq!(script.beats.iter().map(|beat| beat.at).collect::<Vec<_>>(), seen);
+}
+
+#[test]
+fn a_note_that_was_stored_with_only_its_time_comes_after_all_commands_of_that_time() {
+    let mut lab = Lab::led("five");
+    lab.run("1 c 2 c");
+    let now = lab.session().history().moment();
+    let stored = [codec::write(&7_u32), codec::write(&now.at_us), codec::write(&"look".to_owned())].concat();
+    let note: Note = codec::read_own(&stored).unwrap();
+    assert_eq!(
+        (note.id, note.text.as_str(), note.moment_in(lab.session().history().branch())),
+        (7, "look", now)
+    );
 }
 
 #[test]
@@ -148,6 +246,11 @@ fn work(session: &Session) -> String {
     let pins: Vec<_> = editor.pins().iter().map(|pin| (pin.timed(), pin.is_on, pin.is_in_run)).collect();
     let named: Vec<_> = history.branches().filter_map(|branch| Some((branch.id(), branch.name()?))).collect();
     format!("{:?}\n{pins:?}\n{:?}\n{named:?}", history.run().commands, session.notes())
+}
+
+/// What the stage shows: the moment, and the whole state of the world.
+fn stage(session: &Session) -> (Moment, u64) {
+    (session.history().moment(), session.world().full_hash())
 }
 
 fn sandbox(seed: u64) -> Session {
@@ -217,36 +320,61 @@ fn wander(session: &mut Session, rng: &mut Rng) {
     session.refresh();
 }
 
+/// What the user had and saw before an action, and after it.
+struct Done {
+    works: [String; 2],
+    /// `None` if the action has left the open run alone. Then Undo and Redo must not move the cursor.
+    stages: Option<[(Moment, u64); 2]>,
+}
+
+impl Done {
+    /// `side` is 0 for Undo, and 1 for Redo.
+    fn assert_restored(&self, side: usize, session: &mut Session, seed: u64) {
+        let (branch, unmoved) = (session.history().branch().id(), stage(session));
+        act(session, Action::Travel(if side == 0 { Travel::Undo } else { Travel::Redo }));
+        let said = session.report();
+        assert_eq!(work(session), self.works[side], "seed {seed}: {said:?}");
+        match self.stages {
+            Some(stages) => assert_eq!(stage(session), stages[side], "seed {seed}: {said:?}"),
+            None if session.history().branch().id() == branch => {
+                assert_eq!(stage(session), unmoved, "seed {seed}: {said:?}");
+            }
+            None => {}
+        }
+    }
+}
+
 fn assert_undo_and_redo_retrace(seed: u64, actions: u64) {
     let mut rng = Rng::new(seed);
     let mut session = sandbox(seed);
-    let mut states = vec![work(&session)];
+    let mut all: Vec<Done> = Vec::new();
     let ids =
         |session: &Session| session.history().branches().map(recraft_history::Branch::id).collect::<Vec<_>>();
     for _ in 0..actions {
         wander(&mut session, &mut rng);
         // An action after Undo replaces what was undone.
-        if states.len() > 1 && rng.percent(10) {
-            act(&mut session, Action::Travel(Travel::Undo));
-            states.pop();
-            assert_eq!(Some(&work(&session)), states.last(), "seed {seed}");
+        if rng.percent(10)
+            && let Some(done) = all.pop()
+        {
+            done.assert_restored(0, &mut session, seed);
         }
-        let branches_before = ids(&session);
+        let (ids_before, snapshot) = (ids(&session), session.history().snapshot());
+        let (work_before, stage_before) = (work(&session), stage(&session));
         act_at_random(&mut session, &mut rng);
-        if states.last() != Some(&work(&session)) || ids(&session) != branches_before {
-            states.push(work(&session));
+        if work_before != work(&session) || ids(&session) != ids_before {
+            let stages =
+                if snapshot.is_of(session.history()) { None } else { Some([stage_before, stage(&session)]) };
+            all.push(Done { works: [work_before, work(&session)], stages });
         }
     }
-    for state in states.iter().rev().skip(1) {
+    for done in all.iter().rev() {
         wander(&mut session, &mut rng);
-        act(&mut session, Action::Travel(Travel::Undo));
-        assert_eq!(work(&session), *state, "seed {seed}: {:?}", session.report());
+        done.assert_restored(0, &mut session, seed);
     }
     assert_eq!(session.undoable(), None, "seed {seed}");
-    for state in &states[1..] {
+    for done in &all {
         wander(&mut session, &mut rng);
-        act(&mut session, Action::Travel(Travel::Redo));
-        assert_eq!(work(&session), *state, "seed {seed}: {:?}", session.report());
+        done.assert_restored(1, &mut session, seed);
     }
 }
 

@@ -195,7 +195,7 @@ mod tests {
         }
         let (run, until_us) = (session.run(), session.world().now_us());
         let notes = [run.commands[0].at_us, until_us]
-            .map(|at_us| recraft_history::Note { id: 0, at_us, text: "Look".into() })
+            .map(|at_us| recraft_history::Note { id: 0, at_us, commands_before: 1, text: "Look".into() })
             .into();
         let Answer::Written(written) = ask(&Request::Write { run: run.clone(), until_us, notes }) else {
             panic!("not written")

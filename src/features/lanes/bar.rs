@@ -15,12 +15,12 @@ use super::map::outcome_at;
 use super::pointer::toggle_before;
 use crate::features::timeline::branches::branches_menu;
 use crate::features::timeline::model::Timeline;
-use crate::features::timeline::travel::undoing;
+use crate::features::timeline::travel::{redoing, undoing};
 use crate::msg::{LanesMsg, Msg, WhatIfMsg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, fragment, p, span};
 use crate::ui::icon::Icon;
-use crate::ui::press::{act, press, word_button};
+use crate::ui::press::{act, icon_button, press, word_button};
 use crate::ui::words::milliseconds;
 
 /// How many differences two runs get, folded and unfolded.
@@ -37,7 +37,7 @@ pub fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Elemen
         return Some(row);
     }
     Some(
-        row.child(undo_button(timeline, page))
+        row.child(undo_and_redo(timeline, page))
             .child(note_button(page))
             .child(faults_button(page))
             .child(what_if_button(page)),
@@ -46,7 +46,7 @@ pub fn bar(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Elemen
 
 /// The buttons that a narrow page has above the lanes.
 pub fn main_aids(timeline: &Rc<Timeline>, page: &Page) -> Element {
-    let aids = || fragment().child(undo_button(timeline, page)).child(faults_button(page));
+    let aids = || fragment().child(undo_and_redo(timeline, page)).child(faults_button(page));
     div("lanes-bar").child(page.session.has_pins().then(aids))
 }
 
@@ -113,9 +113,14 @@ fn row(lanes: &Lanes, timeline: &Rc<Timeline>, page: &Page) -> Option<Element> {
     )
 }
 
-fn undo_button(timeline: &Timeline, page: &Page) -> Element {
+fn undo_and_redo(timeline: &Timeline, page: &Page) -> Element {
     let undo = word_button("button quiet", Icon::Undo, t!("Undo"), t!("Undo (Ctrl+Z)"));
-    undoing(undo.id("lanes-undo"), timeline, &page.on)
+    let redo = icon_button(Icon::Redo, t!("Redo"), t!("Redo (Ctrl+Shift+Z)"));
+    fragment().child(undoing(undo.id("lanes-undo"), timeline, &page.on)).child(redoing(
+        redo.id("lanes-redo"),
+        timeline,
+        &page.on,
+    ))
 }
 
 fn aid(

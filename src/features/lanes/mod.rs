@@ -161,7 +161,7 @@ impl Lanes {
             LanesMsg::MoveNote(id, us) => {
                 page.session.move_note(id, us);
                 page.pass_on_complaint();
-                go_to(us, page);
+                go_to_note(id, page);
             }
             LanesMsg::RemoveNote(id) => {
                 page.session.remove_note(id);
@@ -435,6 +435,14 @@ fn has_room_after(picture: &Picture, us: u64) -> bool {
 /// Whether the lanes are open, and have pins and cards.
 fn is_editable(page: &Page) -> bool {
     page.lanes_detail() != Detail::Steps && page.session.has_pins()
+}
+
+/// Shows the state that the author of a note saw.
+fn go_to_note(id: u32, page: &mut Page) {
+    let Some(note) = page.session.note(id) else { return };
+    let moment = note.moment_in(page.session.history().branch());
+    go_to(moment.at_us, page);
+    page.session.before_commands(moment.given);
 }
 
 /// Goes to a time that the lanes show. The run is played up to it if necessary.

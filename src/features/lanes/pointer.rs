@@ -19,7 +19,7 @@ use recraft_scene::lanes::{Detail, Fill, Lane, NamedPin, PinKey};
 use recraft_session::aids::{MapChoice, Subject};
 use recraft_session::{Action, PinAction, Travel};
 
-use super::{Lanes, go_to, is_editable, view};
+use super::{Lanes, go_to, go_to_note, is_editable, view};
 use crate::browser;
 use crate::msg::LaneItem;
 use crate::page::Page;
@@ -184,8 +184,8 @@ impl Lanes {
         match press.pin {
             _ if press.is_dragging => {}
             Some(pin) => {
-                if matches!(pin.id, PinKey::Note(_)) {
-                    go_to(pin.at_us, page);
+                if let PinKey::Note(id) = pin.id {
+                    go_to_note(id, page);
                 }
                 let item = LaneItem::from(pin.id);
                 page.places.focus(view::id_of(&item));

@@ -28,8 +28,8 @@ pub struct Offers {
     pub split: Option<Act>,
     /// Merge two clusters. `None` while there is only one.
     pub merge: Option<Act>,
-    /// Open the editor for the members of the cluster that `write` addresses. A stuck cluster cannot change them, so it
-    /// offers a forced recovery.
+    /// Open the editor for the members of the cluster that `write` addresses. While any cluster is stuck, it offers a
+    /// forced recovery of that one.
     pub members: Act,
     /// Crash the leader, or look after a node that is down.
     pub fault: Act,
@@ -137,9 +137,10 @@ fn keys_to_write(latest: &[&ClusterRecord], working: Option<&ClusterView>, world
 
 fn members(session: &Session, latest: &[&ClusterRecord], keys: &KeyRanges) -> Act {
     let addressed = latest.iter().find(|record| record.ranges == *keys).or(latest.first());
-    let act_with = |id| session.act_on(Some(Selection::Cluster(addressed?.cluster)), id);
-    let recovery = act_with("open-recovery").filter(|act| !act.is_rare && act.does.is_ok());
-    let act = recovery.or_else(|| act_with("open-members"));
+    let act_with = |record: &ClusterRecord, id| session.act_on(Some(Selection::Cluster(record.cluster)), id);
+    let mut recoveries = latest.iter().filter_map(|record| act_with(record, "open-recovery"));
+    let recovery = recoveries.find(|act| !act.is_rare && act.does.is_ok());
+    let act = recovery.or_else(|| act_with(addressed?, "open-members"));
     act.unwrap_or_else(|| {
         Act::new(t!("Members…"), "", Action::TogglePlay)
             .unless(Some(t!("This works again when there is a leader.")))
@@ -316,6 +317,24 @@ mod tests {
         let offers = Offers::of(&session).unwrap();
         assert_eq!(offers.fault.does, Ok(Action::Do(Command::Crash { node: leader })));
         assert!(offers.split.unwrap().is_possible());
+    }
+
+    #[test]
+    fn a_forced_recovery_is_offered_for_whichever_cluster_is_stuck() {
+        for stuck in [ClusterId(2), ClusterId(3)] {
+            let mut session = Session::new(Preset::Seven, 1);
+            session.play_to(2_000_000);
+            session.act(Offers::of(&session).unwrap().split.unwrap().does.unwrap());
+            session.play_to(4_000_000);
+            assert_eq!(Offers::of(&session).unwrap().members.name, "Members…");
+            for node in session.world().cluster(stuck).unwrap().nodes.iter().skip(1) {
+                session.act(Action::Do(Command::Crash { node }));
+            }
+            session.play_to(6_000_000);
+            session.refresh();
+            let opens = Action::Edit(Some((stuck, recraft_session::Editor::Recovery)));
+            assert_eq!(Offers::of(&session).unwrap().members.does, Ok(opens));
+        }
     }
 
     #[test]

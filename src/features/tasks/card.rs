@@ -217,7 +217,7 @@ fn about_hand_in(card: &TaskCard, name: &str) -> String {
 fn ways(card: &TaskCard, around: &Around<'_>) -> Ways {
     let on = around.names.on;
     let is_done = card.is_solved || card.shows_replay;
-    let why_not = card.actions.is_empty().then(|| t!("There is nothing to undo."));
+    let why_not = if card.can_undo { None } else { Some(t!("There is nothing to undo.")) };
     let mut small =
         vec![unless(moves::small("task-undo", t!("Undo")), why_not, Action::Travel(Travel::Undo), on)];
     if !is_done && !card.hints.is_empty() {

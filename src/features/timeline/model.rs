@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use recraft_explain::words::outside::command_words;
 use recraft_protocol::types::NodeId;
 use recraft_session::branches::{BranchItem, branches};
 use recraft_session::{Selection, Session};
@@ -25,8 +26,10 @@ pub struct Timeline {
     pub undo: Option<String>,
     /// What Redo would repeat.
     pub redo: Option<String>,
-    /// Whether the menu offers to continue without the next command. A pin is switched off instead.
-    pub can_leave_out: bool,
+    /// The next command, if the menu offers to continue without it. A pin is switched off instead.
+    pub to_leave_out: Option<String>,
+    /// Whether Next step has come to its end.
+    pub is_at_last_step: bool,
     pub node: Option<NodeId>,
     /// The log of another cluster, if the timeline is not that of a run.
     pub log: Option<Rc<Log>>,
@@ -50,7 +53,8 @@ impl Timeline {
             branches: Rc::new(if session.is_in_attempt() { Vec::new() } else { branches(history) }),
             undo: session.undoable(),
             redo: session.redoable(),
-            can_leave_out: past && !session.has_pins() && !history.redoes_edit(),
+            to_leave_out: if past && !session.has_pins() { next_command(session) } else { None },
+            is_at_last_step: session.is_at_last_step(),
             node: match session.selection() {
                 Some(Selection::Node(node)) => Some(node),
                 _ => None,
@@ -78,6 +82,15 @@ impl Timeline {
     pub fn time_at(&self, part: f64) -> u64 {
         ((part.clamp(0.0, 1.0) * self.span_us as f64) as u64).min(self.head_us)
     }
+}
+
+/// The next command in words, unless it would answer a question.
+fn next_command(session: &Session) -> Option<String> {
+    let next = session.history().next_command()?;
+    if session.hidden_from_us().is_some_and(|hidden_us| next.at_us >= hidden_us) {
+        return None;
+    }
+    Some(command_words(&next.command, session.names()))
 }
 
 /// The length of an even time axis for a run that has been played up to `head_us`. It is a round number, so that

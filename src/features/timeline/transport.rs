@@ -80,7 +80,14 @@ pub fn transport(props: &Props) -> Html {
 
 /// The note above Play. Screen readers need its region before the text is there.
 fn pause_note(props: &Props) -> Element {
-    let text = props.waits_for_play.then(|| span("").child(t!("Paused. Press Play to see what happens.")));
+    let text = if props.timeline.is_at_last_step {
+        // Everyone else sees it on the button.
+        Some(span("hidden-visually").child(nothing_follows()))
+    } else if props.waits_for_play {
+        Some(span("").child(t!("Paused. Press Play to see what happens.")))
+    } else {
+        None
+    };
     div("waits-for-play").id("waits-for-play").role("status").child(text)
 }
 
@@ -205,11 +212,21 @@ fn next_event(props: &Props) -> Html {
 }
 
 fn next_step(props: &Props) -> Html {
-    let title = t!("Go to the next step, such as an election or a step of a split (N)");
-    word_button("button", Icon::Skip, t!("Next step"), title)
+    let is_at_end = props.timeline.is_at_last_step;
+    let (word, title) = if is_at_end {
+        (t!("No more steps"), nothing_follows())
+    } else {
+        (t!("Next step"), t!("Go to the next step, such as an election or a step of a split (N)"))
+    };
+    word_button("button", Icon::Skip, word, title)
         .id("next-step")
+        .attr("aria-disabled", if is_at_end { Some("true") } else { None })
         .on_click(act(&props.on, Action::NEXT_STEP))
         .into()
+}
+
+fn nothing_follows() -> &'static str {
+    t!("Nothing new happens in the next ten seconds unless you change something.")
 }
 
 fn previous_step(props: &Props) -> Element {

@@ -27,7 +27,7 @@ pub fn undoing(made: Element, line: &Timeline, on: &Callback<Msg>) -> Element {
     unless(made, why_not, Action::Travel(Travel::Undo), on)
 }
 
-fn redoing(made: Element, line: &Timeline, on: &Callback<Msg>) -> Element {
+pub fn redoing(made: Element, line: &Timeline, on: &Callback<Msg>) -> Element {
     let why_not = line.redo.is_none().then(|| t!("There is nothing to redo."));
     unless(made, why_not, Action::Travel(Travel::Redo), on)
 }
@@ -59,10 +59,8 @@ fn choices(line: &Timeline) -> Vec<(&'static str, Vec<(String, Action)>)> {
     if let Some(redo) = &line.redo {
         run.push((t!("Redo: {redo}", redo), Action::Travel(Travel::Redo)));
     }
-    if line.can_leave_out
-        && let Some(redo) = &line.redo
-    {
-        run.push((t!("Continue without: {redo}", redo), Action::Travel(Travel::LeaveOut)));
+    if let Some(command) = &line.to_leave_out {
+        run.push((t!("Continue without: {redo}", redo = command), Action::Travel(Travel::LeaveOut)));
     }
     run.push((t!("Beginning").to_owned(), Action::Travel(Travel::Start)));
     run.push((t!("Latest moment").to_owned(), Action::Travel(Travel::Head)));

@@ -38,8 +38,8 @@ pub struct Branch {
     pub(super) id: BranchId,
     pub(super) name: Option<String>,
     pub(super) fork: Option<Fork>,
-    /// How many commands undo has taken back to start this branch. Redo brings them back from the parent.
-    pub(super) undone: usize,
+    /// Whether Undo has started this branch, and it has no command of its own yet.
+    pub(super) is_from_undo: bool,
     pub(super) edits: EditLinks,
     pub(super) commands: SharedVec<TimedCommand>,
     pub(super) pins: SavedPins,
@@ -63,7 +63,7 @@ impl Branch {
             id: BranchId(1),
             name: None,
             fork: None,
-            undone: 0,
+            is_from_undo: false,
             edits: EditLinks::default(),
             commands,
             pins: SavedPins::default(),
@@ -175,10 +175,9 @@ impl Branch {
         self.happenings.1 - self.happenings.0
     }
 
-    /// A new command is about to be given. From now on, redo cannot bring anything back.
-    pub(super) fn end_redo(&mut self, command: &Command) {
-        self.edits.undone = None;
-        if std::mem::take(&mut self.undone) > 0
+    /// Call this before a new command is given. A branch that Undo has started is then named after this command.
+    pub(super) fn begin_command(&mut self, command: &Command) {
+        if std::mem::take(&mut self.is_from_undo)
             && let Some(fork) = self.fork.as_mut().filter(|fork| fork.at == self.head)
         {
             fork.with = Some(command.clone());

@@ -38,89 +38,6 @@ impl History {
         Ok(())
     }
 
-    /// Takes the last edit or command back. After an edit, it opens the earlier branch.
-    ///
-    /// After a command, the run continues from before it on a new branch, without the commands that came
-    /// after it. The other future stays as it was. Returns whether there was a command.
-    ///
-    /// # Errors
-    /// If there are too many branches.
-    pub fn undo(&mut self) -> Result<bool, NotDone> {
-        if self.undo_edit() {
-            return Ok(true);
-        }
-        let undone = self.branch().undone;
-        if self.undo_to().is_none() {
-            return Ok(false);
-        }
-        let goes_on = self.end_undo();
-        if let Some(to) = self.undo_to() {
-            self.seek(to);
-        }
-        self.fork(None)?;
-        self.branches[self.current].undone = if goes_on { undone + 1 } else { 1 };
-        Ok(true)
-    }
-
-    /// The command to which redo goes: the next one of this branch, or the one that undo has taken back.
-    #[must_use]
-    pub fn redone(&self) -> Option<&TimedCommand> {
-        self.commands_to_redo().next()
-    }
-
-    /// That command, and those that follow it.
-    pub fn commands_to_redo(&self) -> impl Iterator<Item = &TimedCommand> {
-        let source = if self.next_command().is_some() {
-            Some((self.branch(), self.moment().given))
-        } else {
-            self.taken_back().and_then(|fork| Some((self.get(fork.parent)?, fork.at.given)))
-        };
-        source.into_iter().flat_map(|(branch, given)| branch.commands().skip(given))
-    }
-
-    /// Where undo has started this branch, if the cursor is not before it.
-    fn taken_back(&self) -> Option<&Fork> {
-        let branch = self.branch();
-        branch.fork.as_ref().filter(|fork| branch.undone > 0 && fork.at <= self.moment())
-    }
-
-    /// Goes to the moment after the command that undo has taken back, or after the next command. Returns whether there
-    /// was one.
-    ///
-    /// # Errors
-    /// If there are too many branches.
-    pub fn redo(&mut self) -> Result<bool, NotDone> {
-        if self.redo_edit() {
-            return Ok(true);
-        }
-        if let Some(to) = self.redo_to() {
-            self.seek(to);
-            return Ok(true);
-        }
-        let Some(&Fork { parent, at, .. }) = self.taken_back() else { return Ok(false) };
-        let more = self.branch().undone - 1;
-        if !self.end_undo() {
-            self.switch(parent);
-        }
-        self.seek(at);
-        if let Some(to) = self.redo_to() {
-            self.seek(to);
-        }
-        // The commands after it are still taken back.
-        if more > 0 && self.next_command().is_some() {
-            self.fork(None)?;
-            self.branches[self.current].undone = more;
-        }
-        Ok(true)
-    }
-
-    /// Returns to the parent if nothing has happened on this branch since undo has started it, and deletes the branch.
-    fn end_undo(&mut self) -> bool {
-        let branch = self.branch();
-        let is_empty = branch.undone > 0 && branch.fork.as_ref().is_some_and(|fork| fork.at == branch.head);
-        is_empty && self.remove(branch.id)
-    }
-
     /// Starts a branch at the cursor, and opens it.
     pub(super) fn fork(&mut self, with: Option<Command>) -> Result<(), NotDone> {
         self.make_room()?;
@@ -164,8 +81,8 @@ impl History {
                 with,
                 without: self.next_command().map(|timed| timed.command.clone()),
             }),
-            undone: 0,
-            edits: EditLinks { undone: None, ..parent.edits },
+            is_from_undo: false,
+            edits: parent.edits,
             commands,
             pins: parent.pins.clone(),
             known_pins: parent.known_pins.clone(),
@@ -239,7 +156,7 @@ impl History {
                     _ => None,
                 };
                 branch.happenings.0 = branch.happenings.0.min(began); // It now owns the shared part.
-                branch.undone = 0; // The commands of the parent are lost.
+                branch.is_from_undo = false;
             }
         }
         self.branches.remove(place);

@@ -23,10 +23,8 @@
 //!
 //! [`History::save`] turns all branches into plain data, and [`Restoring`] plays them again.
 //!
-//! [`History::undo`] starts a branch before the last command, which continues without it. Redo returns to the other branch, until
-//! you give another command. So undo never deletes anything. At the limit of branches, the oldest one without a name goes. That is
-//! enough for a task, which has only commands. A user who can also edit, write notes and delete branches has an
-//! [undo stack](undo).
+//! An [undo stack](undo) takes commands, edits and changes to notes and branches back. At the limit of branches, the oldest one
+//! without a name goes.
 //!
 //! # What it costs
 //!
@@ -368,7 +366,7 @@ impl History {
         }
         let timed = TimedCommand { at_us: self.cursor.world.now_us(), command };
         let branch = &mut self.branches[self.current];
-        branch.end_redo(&timed.command);
+        branch.begin_command(&timed.command);
         branch.insert(self.cursor.given, timed);
         let result = self.cursor.give(&branch.commands);
         branch.note(&self.cursor);
@@ -391,17 +389,17 @@ impl History {
 
     /// The moment just before the last command.
     #[must_use]
-    pub fn undo_to(&self) -> Option<Moment> {
+    pub fn before_last_command(&self) -> Option<Moment> {
         self.last_command().map(|last| Moment { at_us: last.at_us, given: self.cursor.given - 1 })
     }
 
     /// The moment just after the next command, if it was already carried out.
     #[must_use]
-    pub fn redo_to(&self) -> Option<Moment> {
+    pub fn after_next_command(&self) -> Option<Moment> {
         self.next_command().map(|next| Moment { at_us: next.at_us, given: self.cursor.given + 1 })
     }
 
-    /// The command that undo would undo.
+    /// The latest command before the cursor.
     #[must_use]
     pub fn last_command(&self) -> Option<&TimedCommand> {
         self.branch().commands.get(self.cursor.given.checked_sub(1)?)

@@ -13,7 +13,7 @@ use recraft_sim::setup::Setup;
 use super::edit::{EditLinks, SavedPins};
 use super::{BRANCHES_MAX, Branch, BranchId, Fork, History, MarkKinds, Moment, SPACING, StopReason, Watch};
 
-/// Ids and counts above this come from damage. Adding to them could overflow.
+/// Ids above this come from damage. Adding to them could overflow.
 const NUMBER_MAX: u32 = 1 << 30;
 
 /// All branches of a run with their names, the open branch, and the moment.
@@ -33,7 +33,7 @@ pub struct SavedBranch {
     pub(crate) id: BranchId,
     pub(crate) name: Option<String>,
     pub(crate) fork: Option<Fork>,
-    pub(crate) undone: u32,
+    pub(crate) is_from_undo: bool,
     pub(crate) edits: EditLinks,
     pub(crate) commands: Commands,
     pub(crate) head_us: u64,
@@ -51,7 +51,7 @@ impl Branch {
             id: self.id,
             name: self.name.clone(),
             fork: self.fork.clone(),
-            undone: self.undone as u32,
+            is_from_undo: self.is_from_undo,
             edits: self.edits,
             commands: Commands(self.commands().cloned().collect()),
             head_us: self.head.at_us,
@@ -105,7 +105,7 @@ impl SavedHistory {
             id,
             name: None,
             fork: None,
-            undone: 0,
+            is_from_undo: false,
             edits: EditLinks::default(),
             commands,
             head_us: at.at_us,
@@ -204,7 +204,7 @@ impl Restoring {
         branch.pins = saved.pins.clone();
         // A link can have a branch without its parent.
         let has_parent = saved.fork.as_ref().is_some_and(|fork| all.iter().any(|one| one.id == fork.parent));
-        branch.undone = if has_parent { saved.undone as usize } else { 0 };
+        branch.is_from_undo = has_parent && saved.is_from_undo;
         branch.edits = saved.edits.among(|id| id != saved.id && all.iter().any(|one| one.id == id));
         history.named = all.iter().map(|one| one.id.0).max().unwrap_or(1);
     }
@@ -226,8 +226,8 @@ impl SavedBranch {
     }
 }
 
-/// A flag in the number of undone commands, which needs only the lower 32 bits. It says that the branch ends with its pins. Old
-/// codes do not have it, so they can still be read.
+/// A flag in the number whose lower 32 bits say whether Undo has started the branch. It says that the branch ends with its pins.
+/// Old codes do not have it, so they can still be read.
 const HAS_PINS: u64 = 1 << 32;
 /// The same for the links to other edits, which come after the pins.
 const HAS_EDITS: u64 = 1 << 33;
@@ -236,13 +236,13 @@ type Unused = (u32, u32);
 
 impl Codec for SavedBranch {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { id, name, fork, undone, edits, commands, head_us, pins } = self;
+        let Self { id, name, fork, is_from_undo, edits, commands, head_us, pins } = self;
         id.write(out);
         name.write(out);
         fork.write(out);
         let pins_flag = if pins.is_empty() { 0 } else { HAS_PINS };
         let edits_flag = if *edits == EditLinks::default() { 0 } else { HAS_EDITS };
-        (u64::from(*undone) | pins_flag | edits_flag).write(out);
+        (u64::from(*is_from_undo) | pins_flag | edits_flag).write(out);
         Unused::default().write(out);
         commands.write(out);
         head_us.write(out);
@@ -259,13 +259,14 @@ impl Codec for SavedBranch {
         let name = Codec::read(from)?;
         let fork = Codec::read(from)?;
         let number = from.number()?;
-        let undone = u32::try_from(number & !(HAS_PINS | HAS_EDITS)).map_err(|_| Unreadable::Number)?;
+        let is_from_undo =
+            u32::try_from(number & !(HAS_PINS | HAS_EDITS)).map_err(|_| Unreadable::Number)? > 0;
         Unused::read(from)?;
         let commands = Codec::read(from)?;
         let head_us = Codec::read(from)?;
         let pins = if number & HAS_PINS == 0 { SavedPins::default() } else { Codec::read(from)? };
         let edits = if number & HAS_EDITS == 0 { EditLinks::default() } else { Codec::read(from)? };
-        Ok(Self { id, name, fork, undone, edits, commands, head_us, pins })
+        Ok(Self { id, name, fork, is_from_undo, edits, commands, head_us, pins })
     }
 }
 
@@ -305,7 +306,7 @@ impl Codec for SavedHistory {
         let (current, at): (u32, Moment) = Codec::read(from)?;
         let is_valid = |(place, branch): (usize, &SavedBranch)| {
             let is_older = |fork: &Fork| fork.parent < branch.id && fork.at.at_us <= branch.head_us;
-            branch.id.0.max(branch.undone) <= NUMBER_MAX
+            branch.id.0 <= NUMBER_MAX
                 && branch.head_us <= LASTS_US_MAX
                 && branch.fork.as_ref().is_none_or(is_older)
                 && branches[..place].iter().all(|earlier| earlier.id != branch.id)

@@ -1,9 +1,12 @@
 //! Finds the next or the previous event of a kind.
 
+use std::cell::Cell;
+
 use recraft_checks::shared_vec::SharedVec;
+use recraft_protocol::observation::Observation;
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::TimedCommand;
-use recraft_sim::event::Event;
+use recraft_sim::event::{Event, What};
 
 use super::cursor::{Cursor, Step};
 use super::marks::{MarkKind, MarkKinds};
@@ -55,6 +58,25 @@ impl History {
     pub fn next_event(&self, within_us: u64, looked_for: &dyn Fn(&Event) -> bool) -> Option<Moment> {
         let end_us = self.moment().at_us.saturating_add(within_us);
         self.look_ahead(&self.cursor, end_us, &|_, cursor| cursor.fresh().any(looked_for))
+    }
+
+    /// Where the entries and requests in progress come to their end: the next moment at which a leader commits or a client gets its
+    /// answer, or else the last one at which a follower learns of a commit. `None` if nothing of this is to come.
+    #[must_use]
+    pub fn next_completion(&self) -> Option<Moment> {
+        let is_answer = |event: &Event| matches!(event.what, What::ClientAnswered { .. });
+        let is_applied = |event: &Event| {
+            matches!(event.what, What::Observed { observation: Observation::Committed { .. }, .. })
+        };
+        let end_us = self.moment().at_us.saturating_add(AHEAD_US);
+        let last_applied = Cell::new(None);
+        let next = self.look_ahead(&self.cursor, end_us, &|_, cursor| {
+            if cursor.fresh().any(is_applied) {
+                last_applied.set(Some(cursor.moment()));
+            }
+            cursor.fresh().any(|event| MarkKinds::COMMITS.has(event) || is_answer(event))
+        });
+        next.or(last_applied.get())
     }
 
     fn look_ahead(&self, start: &Cursor, end_us: u64, hit: &dyn Fn(Step, &Cursor) -> bool) -> Option<Moment> {

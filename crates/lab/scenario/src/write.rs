@@ -34,7 +34,7 @@ pub fn write(run: &Run, until_us: u64) -> String {
     write_with_notes(run, until_us, &[])
 }
 
-/// The same with a caption for each note. The notes must be in order of time. A caption comes after the commands of its time.
+/// The same with a caption for each note. The notes must be in [order](Note::order).
 #[must_use]
 pub fn write_with_notes(run: &Run, until_us: u64, notes: &[Note]) -> String {
     let mut text = format!("recraft scenario {VERSION}\n\n");
@@ -44,8 +44,10 @@ pub fn write_with_notes(run: &Run, until_us: u64, notes: &[Note]) -> String {
     let caption = |note: &Note| (note.at_us, format!("say {}", quoted(&note.text)));
     let mut notes = notes.iter().peekable();
     let mut lines = Vec::new();
-    for timed in &run.commands {
-        while let Some(note) = notes.next_if(|note| note.at_us < timed.at_us) {
+    let same_times = run.commands.chunk_by(|one, next| one.at_us == next.at_us);
+    for (timed, nth) in same_times.flat_map(|commands| commands.iter().zip(0..)) {
+        while let Some(note) = notes.next_if(|note| (note.at_us, note.commands_before) <= (timed.at_us, nth))
+        {
             lines.push(caption(note));
         }
         world.run_until(timed.at_us);

@@ -57,7 +57,7 @@ pub enum Travel {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PinAction {
     Edit(Edit),
-    /// Move a pin by key or in its card. Undo takes several such moves back at once.
+    /// Move a pin by key or in its card. Several such moves leave one branch, and Undo takes small ones back together.
     Adjust {
         pin: PinId,
         at_us: u64,

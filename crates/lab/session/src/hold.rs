@@ -2,7 +2,7 @@
 //!
 //! A scenario can hold everything to show each message, and can end in this state. Its cluster must not look
 //! broken when time continues. So once nothing moves any more, everything is released. This release is a
-//! normal command of the run, so undo, links and files include it.
+//! normal command of the run, so links and files include it.
 
 use recraft_history::{MarkKinds, StopReason};
 use recraft_sim::command::Command;

@@ -1,6 +1,7 @@
 //! The user's notes. They do not change the run, and Share turns them into captions.
 
-use recraft_history::Note;
+use recraft_history::undo::{Change, Direction};
+use recraft_history::{Moment, Note};
 use recraft_i18n::t;
 use recraft_sim::order::Order;
 
@@ -38,8 +39,10 @@ impl Session {
             return Err(t!("A run can have at most {limit} notes. Remove one first.", limit = NOTES_MAX));
         }
         let id = self.notes.iter().map(|note| note.id + 1).max().unwrap_or(0);
-        self.notes.push(Note { id, at_us: self.world().now_us(), text: String::new() });
-        self.notes.order_by_key(|note| (note.at_us, note.id));
+        let mut note = Note { id, ..Note::default() };
+        note.move_to(self.history.moment(), self.history.branch());
+        self.notes.push(note);
+        self.notes.order_by_key(Note::order);
         self.end_note_edit();
         Ok(id)
     }
@@ -49,16 +52,30 @@ impl Session {
         self.replace_note(id, changed, Some(NoteEdit::Text(id)));
     }
 
+    /// Puts a note after the commands that this time has now. If it returns to where the move began, it has its moment again.
     pub fn move_note(&mut self, id: u32, at_us: u64) {
-        let moved = self.note(id).map(|note| Note { at_us, ..note.clone() });
-        self.replace_note(id, moved, Some(NoteEdit::Time(id)));
+        let Some(mut note) = self.note_before_move(id).cloned() else { return };
+        if note.at_us != at_us {
+            note.move_to(Moment::after(at_us), self.history.branch());
+        }
+        self.replace_note(id, Some(note), Some(NoteEdit::Time(id)));
+    }
+
+    fn note_before_move(&self, id: u32) -> Option<&Note> {
+        if self.undo.note_edit == Some(NoteEdit::Time(id))
+            && let Some(Change::Note { before: Some(before), .. }) = self.undo.stack.next(Direction::Undo)
+            && before.id == id
+        {
+            return Some(before);
+        }
+        self.note(id)
     }
 
     pub fn remove_note(&mut self, id: u32) {
         let is_written = self.written_note(id).is_some();
         self.replace_note(id, None, None);
         if is_written {
-            self.report = self.latest_deletion();
+            self.report_deletion(t!("The note is removed.").into());
         }
     }
 
@@ -76,10 +93,11 @@ impl Session {
         self.finish_replays();
         self.complaint = None;
         self.report = None;
+        self.undo.reversal = None;
         let before = self.written_note(id);
         self.notes.retain(|note| note.id != id);
         self.notes.extend(new);
-        self.notes.order_by_key(|note| (note.at_us, note.id));
+        self.notes.order_by_key(Note::order);
         let after = self.written_note(id);
         if before != after {
             let continues = edit.is_some() && self.undo.note_edit == edit;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use recraft_explain::diagnosis::Diagnosis;
 use recraft_explain::pace::pace;
-use recraft_history::{History, Note};
+use recraft_history::{History, Moment, Note};
 use recraft_protocol::edition::Edition;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::rules::Rule;
@@ -36,6 +36,8 @@ pub struct Session {
     /// The run with all its branches. The world is the state at the cursor.
     pub(crate) history: History,
     pub(crate) playback: Playback,
+    /// The moment after which Next step has found nothing more.
+    pub(crate) last_step: Option<Moment>,
     pub(crate) selected: Selected,
     /// The split or merge that the user is planning.
     pub(crate) draft: Option<Draft>,
@@ -144,6 +146,7 @@ impl Session {
         self.playback.speed = speed;
         self.select(selection);
         self.selected.leap(self.history.world());
+        self.infer_undo();
     }
 
     /// Replaces the current run with a new run of a preset.
@@ -157,6 +160,7 @@ impl Session {
         let mut session = Self {
             history,
             playback: Playback::default(),
+            last_step: None,
             selected: Selected::default(),
             draft: None,
             player: None,
@@ -191,13 +195,14 @@ impl Session {
     pub fn act(&mut self, action: Action) {
         self.complaint = None;
         self.report = None;
+        self.undo.reversal = None;
         self.pins_mut().let_go();
         if self.must_wait(&action) {
             return self.postpone(action);
         }
-        if action.gives_commands() {
-            self.undo.follows_deletion = false;
-            self.undo.before_commands = self.has_undo_stack().then(|| self.history.snapshot());
+        self.prepare_record(&action);
+        if !action.changes_only_view() {
+            self.last_step = None;
         }
         if matches!(action, Action::TogglePlay | Action::NextEvent | Action::SkipAhead | Action::Travel(_)) {
             self.leave_flashback();
@@ -378,7 +383,7 @@ impl Session {
 
     /// Whether the user has changed the run or written a note since it was opened.
     pub fn is_changed(&self) -> bool {
-        let has_acted = !self.undo.stack.is_empty() || !self.unfinished().is_empty();
+        let has_acted = self.undo.stack.has_own_change() || !self.unfinished().is_empty();
         has_acted || !self.notes.is_empty() || self.has_other_commands()
     }
 

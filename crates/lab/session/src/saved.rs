@@ -91,6 +91,15 @@ impl Saved {
         self.lesson.is_some() || self.task.is_some()
     }
 
+    /// Whether the user has changed the run or written a note. What came with a link or a file does not count.
+    pub fn is_changed_by_user(&self) -> bool {
+        self.undo.has_own_change() || !self.notes.is_empty() || !self.unfinished.is_empty()
+    }
+
+    pub fn notes(&self) -> &[Note] {
+        &self.notes
+    }
+
     /// Reads what the first version of the storage has: everything but the role and its answer.
     pub fn read_without_role(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
         Ok(Self {
@@ -305,6 +314,7 @@ impl Session {
         }
         self.notes = saved.notes;
         self.undo.stack = saved.undo;
+        self.infer_undo();
         self.requests.has_drawn_cut = saved.has_drawn_cut;
         self.you.chosen = saved.you;
         self.you.latest = saved.choice.and_then(|choice| self.choice_of(&choice));

@@ -2,7 +2,7 @@
 
 use recraft_explain::pace::pace;
 use recraft_explain::words::{Importance, sentence};
-use recraft_history::{MarkKinds, Moment, Stop, StopReason};
+use recraft_history::{History, MarkKinds, Moment, Stop, StopReason};
 use recraft_i18n::{NodeNames, t};
 
 use super::Session;
@@ -93,7 +93,7 @@ impl Session {
             // A command at the present time is a step of its own.
             Some(next_us) if next_us <= self.world().now_us() => {
                 self.playback.pause();
-                if let Some(to) = self.history.redo_to() {
+                if let Some(to) = self.history.after_next_command() {
                     self.history.seek(to);
                     self.catch_up_with_cursor();
                 }
@@ -235,22 +235,51 @@ impl Session {
         self.arrive();
         self.release_after_the_end();
         self.playback.pause();
-        let mut next = self.history.next(stop);
-        // The first commit of a leader is not a named step, but a split or a merge must wait for it.
-        let awaits_commit = self
-            .world()
-            .active_nodes()
-            .any(|node| self.world().can_commit(node.id()) && !node.has_committed_in_term());
-        if next.is_none() && stop == Stop::NamedStep && self.has_pins() && awaits_commit {
-            next = self.history.next(Stop::At(MarkKinds::COMMITS));
-        }
-        match next {
-            Some(to) if to <= self.history.branch().head() => self.history.seek(to),
-            Some(to) => self.playback.skip(self.world().now_us(), to.at_us),
-            None => {
-                self.complaint = Some(nothing_after(stop, self.names()));
+        let next =
+            if stop == Stop::NamedStep { self.next_step(&self.history) } else { self.history.next(stop) };
+        let Some(to) = next else {
+            self.complaint = nothing_after(stop, self.names());
+            if stop == Stop::NamedStep {
+                self.last_step = Some(self.history.moment());
             }
+            return;
+        };
+        if stop == Stop::NamedStep {
+            self.last_step = self.moment_if_last_step(to);
         }
+        if to <= self.history.branch().head() {
+            self.history.seek(to);
+        } else {
+            self.playback.skip(self.world().now_us(), to.at_us);
+        }
+    }
+
+    /// Where Next step goes. After the last named step, the run still has to commit its entries, answer its clients and tell its
+    /// followers. A lesson or a task has its own stops for this.
+    fn next_step(&self, history: &History) -> Option<Moment> {
+        let named = history.next(Stop::NamedStep);
+        if named.is_some() || self.has_lesson() || self.has_task() {
+            return named;
+        }
+        history.next_completion()
+    }
+
+    /// The moment at which Next step arrives on its way to `to`, if nothing follows. So the button can say this before it is pressed.
+    fn moment_if_last_step(&self, to: Moment) -> Option<Moment> {
+        let mut ahead = self.history.clone();
+        if to <= ahead.branch().head() {
+            ahead.seek(to);
+        } else {
+            ahead.play_to(to.at_us);
+        }
+        // The next press would release what a scenario holds.
+        let is_last = !ahead.world().is_held() && self.next_step(&ahead).is_none();
+        if is_last { Some(ahead.moment()) } else { None }
+    }
+
+    /// Whether Next step has come to its end: nothing more happens unless the user changes something.
+    pub fn is_at_last_step(&self) -> bool {
+        self.last_step == Some(self.history.moment())
     }
 }
 
@@ -271,8 +300,9 @@ fn nothing_before(stop: Stop, names: &NodeNames) -> String {
     }
 }
 
-fn nothing_after(stop: Stop, names: &NodeNames) -> String {
-    match stop {
+/// `None` for Next step, whose button says it.
+fn nothing_after(stop: Stop, names: &NodeNames) -> Option<String> {
+    Some(match stop {
         Stop::ArrivalAt(node) => {
             t!(
                 "There is no message to {node} in the next ten seconds unless you change something.",
@@ -294,11 +324,9 @@ fn nothing_after(stop: Stop, names: &NodeNames) -> String {
         Stop::At(MarkKinds::VIOLATIONS) => {
             t!("There is no violation in the next ten seconds unless you change something.").to_owned()
         }
-        Stop::NamedStep => {
-            t!("There is no new step in the next ten seconds unless you change something.").to_owned()
-        }
+        Stop::NamedStep => return None,
         Stop::Anything | Stop::At(_) => {
             t!("There is no event in the next ten seconds unless you change something.").to_owned()
         }
-    }
+    })
 }

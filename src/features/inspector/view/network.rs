@@ -25,6 +25,11 @@ fn around(ms: u64) -> Delay {
     Delay { min_us: ms * 2000 / 3, max_us: ms * 4000 / 3 }
 }
 
+/// The reverse of [`around`], which has rounded both ends down.
+const fn middle_ms(latency: Delay) -> u64 {
+    (latency.min_us + latency.max_us + 1000) / 2000
+}
+
 pub fn network(network: NetworkSetup, on: &Callback<Msg>) -> Html {
     let set = |network| Msg::Act(Action::Do(Command::SetNetwork { network }));
     let percent = |percent: u64| format!("{percent} %");
@@ -33,7 +38,7 @@ pub fn network(network: NetworkSetup, on: &Callback<Msg>) -> Html {
         .child(slider(slider::Props {
             id: "latency",
             name: t!("Latency"),
-            value: (network.latency.min_us + network.latency.max_us) / 2000,
+            value: middle_ms(network.latency),
             range: 1..=LATENCY_MS_MAX,
             words: spread(network.latency),
             words_for: Callback::from(|ms| spread(around(ms))),
@@ -95,4 +100,16 @@ pub fn Partition(props: &PartitionProps) -> Html {
             &props.on,
         ))
         .into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_slider_stays_at_each_latency_that_it_sets() {
+        for ms in 1..=LATENCY_MS_MAX {
+            assert_eq!(middle_ms(around(ms)), ms);
+        }
+    }
 }

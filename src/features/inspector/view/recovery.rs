@@ -31,6 +31,7 @@ pub fn recovery_editor(
     let warnings = plan.forecast.iter().flat_map(|forecast| &forecast.warnings);
     let recover = button("button primary grow")
         .id("recover")
+        .once()
         .attr("disabled", plan.forecast.is_err())
         .on_click(act(on, Action::Recover(cluster, plan.survivors.clone())))
         .child(t!("Force recovery"));

@@ -42,29 +42,29 @@
 //!
 //! [`History::editor`] replays to each new command from the checkpoint before it. A preview replays from the checkpoint before the
 //! change. [`History::edit`] makes an editor, and replays to the last pin and to the cursor. On an edited branch, so does each
-//! command or undo before the last pin, because it can change what the later pins refer to. In a long run, this takes seconds. So a
+//! command before the last pin, because it can change what the later pins refer to. In a long run, this takes seconds. So a
 //! page uses a [`Revision`](crate::Revision) and a [`PinReader`], which do the same work in slices.
 
 mod change;
 mod editor;
 mod intent;
 mod ledger;
+mod links;
 mod pin;
 mod read;
 mod replay;
 mod rerun;
 mod resolution;
 mod saved;
-mod undo;
 
 pub use change::{Edit, EditError};
 pub use editor::{Editor, Outlook, PREVIEW_US, Preview};
+pub(crate) use links::EditLinks;
 pub(crate) use pin::commands_of;
 pub use pin::{Misfit, Pin, PinId, PinOutline};
 pub use read::PinReader;
 pub use rerun::{Played, Rerun};
 pub(crate) use saved::{SavedPin, SavedPins};
-pub(crate) use undo::EditLinks;
 
 use crate::{Branch, History, Moment};
 use resolution::Resolution;
@@ -148,13 +148,12 @@ impl History {
 
         self.seek(fork_at);
         let before = Some(self.branch().id);
-        self.branches[self.current].edits.undone = None;
         self.push_branch(None);
         let branch = &mut self.branches[self.current];
         // This reserves the ids of removed pins.
         branch.pins.replace(editor.pins());
         branch.set_pins(&pins);
-        branch.edits = EditLinks { before, commands: branch.commands.len(), undone: None };
+        branch.edits = EditLinks { before, commands: branch.commands.len() };
         if let Some(fork) = &mut branch.fork {
             let command_in = |pins: &[Pin]| {
                 pins.iter().find(|pin| pin.id == edited && pin.is_in_run).map(|pin| pin.command.clone())
@@ -170,7 +169,7 @@ impl History {
     /// Translates the pins that are still to come, after a command or a fork at the head has changed their past.
     ///
     /// A fork leaves out the commands up to `played_us`. A hollow pin among them is switched off if it would now work. Otherwise,
-    /// undo could take one crash back and bring in another one.
+    /// leaving one crash out could bring in another one.
     pub(crate) fn refit_later_pins(&mut self, played_us: u64) {
         let now_us = self.moment().at_us;
         if !self.branch().pins.has_any_from(now_us) {

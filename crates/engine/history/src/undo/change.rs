@@ -13,7 +13,7 @@ pub enum Change {
         what: RunChange,
         before: VersionId,
         after: VersionId,
-        /// Where Undo and Redo put the cursor. Without them, it stays at its time.
+        /// Where Undo and Redo put the cursor. If they are not known, it stays at its time.
         moments: Option<(Moment, Moment)>,
     },
     /// `None` means that the note does not exist.
@@ -49,6 +49,10 @@ pub enum RunChange {
     Shortening,
     /// Any other change of the commands.
     Edit,
+    /// A command that came with the run. Without one, it is an edit.
+    Inferred(Option<Command>),
+    /// The user has started a task again.
+    NewAttempt,
 }
 
 impl Change {
@@ -76,4 +80,6 @@ codec_of_choice!(RunChange {
     5 => RandomFaults,
     6 => Shortening,
     7 => Edit,
+    8 => Inferred(command),
+    9 => NewAttempt,
 });

@@ -4,13 +4,18 @@
 //! (`versions`). So Undo still works when this branch has been deleted, and after a reload. A missing branch is played again
 //! (`restore`).
 //!
+//! Undo returns to the moment just before a command or an edit, and Redo to the one just after it. So both show what the user saw.
 //! Undo deletes no run that the user has made. The undone version stays in the list of branches.
+//!
+//! A run can arrive with changes but without a stack, for example in a link. It then gets one from its branches (`infer`).
 
 mod change;
+mod infer;
 mod restore;
 mod versions;
 
 use recraft_sim::codec::{Codec, Reader, Unreadable};
+use recraft_sim::command::Command;
 use recraft_sim::order::Order;
 
 use crate::edit::EditError;
@@ -52,9 +57,22 @@ impl History {
 }
 
 impl Snapshot {
+    /// The commands that the history has carried out since then, at the cursor.
+    pub fn given_since<'a>(&self, history: &'a History) -> impl Iterator<Item = &'a Command> + use<'a> {
+        let given = history.branch().commands().take(history.moment().given);
+        given.skip(self.shared_with(history).min(self.cursor.given)).map(|timed| &timed.command)
+    }
+
+    /// The first command that the history no longer has.
     #[must_use]
-    pub const fn cursor(&self) -> Moment {
-        self.cursor
+    pub fn first_left_out(&self, history: &History) -> Option<&Command> {
+        self.branch.commands.0.get(self.shared_with(history)).map(|timed| &timed.command)
+    }
+
+    /// How many of the first commands the history still has.
+    fn shared_with(&self, history: &History) -> usize {
+        let both = self.branch.commands.0.iter().zip(history.branch().commands());
+        both.take_while(|(earlier, present)| earlier == present).count()
     }
 
     /// Whether this history has the same branch open, with the same commands and pins.
@@ -68,6 +86,12 @@ impl UndoStack {
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.changes.is_empty()
+    }
+
+    /// Whether the user has made any of the changes, and they have not all come with the run.
+    #[must_use]
+    pub fn has_own_change(&self) -> bool {
+        self.changes.iter().any(|change| !matches!(change, Change::Run { what: RunChange::Inferred(_), .. }))
     }
 
     /// The change that Undo would reverse, or that Redo would bring back.
@@ -98,8 +122,8 @@ impl UndoStack {
             Some(Change::Deletion { branch, links, cursor, .. }) if is_undo => {
                 history.restore_deleted(&version(*branch), links, *cursor)?
             }
-            Some(Change::Deletion { branch, opened, .. }) => {
-                history.delete_again(version(*branch).id, &version(*opened))?
+            Some(Change::Deletion { branch, opened, cursor, .. }) => {
+                history.delete_again(&version(*branch), &version(*opened), *cursor)?
             }
         };
         Ok(Some(revision))
@@ -112,7 +136,7 @@ impl UndoStack {
             let (old, new) = if direction == Direction::Undo { (after, before) } else { (before, after) };
             notes.retain(|note| old.iter().chain(new).all(|other| other.id != note.id));
             notes.extend(new.clone());
-            notes.order_by_key(|note| (note.at_us, note.id));
+            notes.order_by_key(Note::order);
         }
         match direction {
             Direction::Undo => self.done -= 1,
@@ -122,35 +146,19 @@ impl UndoStack {
 
     /// Records a command or an edit. `continues` makes it a part of the latest change, if that was the same kind of edit.
     pub fn record_run(&mut self, what: RunChange, before: &Snapshot, history: &History, continues: bool) {
-        let mut change = self.run_change(what, before, &history.snapshot());
+        let mut first = (self.versions.add(&before.branch), before.cursor);
         if continues
             && self.done == self.changes.len()
-            && let Some(Change::Run { what: earlier, before: first, .. }) = self.changes.last()
-            && let Change::Run { what, before, .. } = &mut change
-            && std::mem::discriminant(earlier) == std::mem::discriminant(what)
+            && let Some(Change::Run { what: earlier, before, moments: Some((cursor, _)), .. }) =
+                self.changes.last()
+            && std::mem::discriminant(earlier) == std::mem::discriminant(&what)
         {
-            *before = *first;
+            first = (*before, *cursor);
             self.done -= 1;
         }
-        self.push(change);
-    }
-
-    /// Records a change from before this stack began, which [`History::undo`] has just reversed. So Redo can bring it back.
-    pub fn record_reversed(&mut self, what: RunChange, history: &History, after: &Snapshot) {
-        let change = self.run_change(what, &history.snapshot(), after);
-        self.changes.insert(self.done, change);
-    }
-
-    fn run_change(&mut self, what: RunChange, before: &Snapshot, after: &Snapshot) -> Change {
-        // After an edit, the cursor stays, so that the user sees what differs.
-        let SavedBranch { id, edits, commands, .. } = &after.branch;
-        let is_edit = *id != before.branch.id && edits.before.is_some() && commands.0.len() <= edits.commands;
-        Change::Run {
-            what,
-            before: self.versions.add(&before.branch),
-            after: self.versions.add(&after.branch),
-            moments: if is_edit { None } else { Some((before.cursor, after.cursor)) },
-        }
+        let (before, cursor) = first;
+        let after = self.versions.add(&history.branch().save());
+        self.push(Change::Run { what, before, after, moments: Some((cursor, history.moment())) });
     }
 
     /// Records that a note has been added, changed or removed. `continues` makes it a part of the latest change, which must be of

@@ -1,6 +1,7 @@
 //! Brings a saved version of a branch back into a history.
 
-use recraft_sim::codec_of_record;
+use recraft_sim::codec::{Codec, Reader, Unreadable};
+use recraft_sim::command::TimedCommand;
 use recraft_sim::order::Order;
 
 use crate::edit::{EditError, EditLinks};
@@ -11,15 +12,37 @@ use crate::{Branch, BranchId, Fork, History, Moment, Revision, SavedBranch};
 pub struct Links {
     pub(super) id: BranchId,
     fork: Option<Fork>,
-    undone: usize,
+    is_from_undo: bool,
     edits: EditLinks,
 }
 
-codec_of_record!(Links { id, fork, undone, edits });
+/// Stored stacks have any number above 0 for a branch that Undo has started.
+impl Codec for Links {
+    fn write(&self, out: &mut Vec<u8>) {
+        self.id.write(out);
+        self.fork.write(out);
+        usize::from(self.is_from_undo).write(out);
+        self.edits.write(out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        Ok(Self {
+            id: Codec::read(from)?,
+            fork: Codec::read(from)?,
+            is_from_undo: usize::read(from)? > 0,
+            edits: Codec::read(from)?,
+        })
+    }
+}
 
 impl Links {
     pub(super) fn of(branch: &Branch) -> Self {
-        Self { id: branch.id, fork: branch.fork.clone(), undone: branch.undone, edits: branch.edits }
+        Self {
+            id: branch.id,
+            fork: branch.fork.clone(),
+            is_from_undo: branch.is_from_undo,
+            edits: branch.edits,
+        }
     }
 }
 
@@ -85,10 +108,16 @@ impl History {
         })
     }
 
-    pub(super) fn delete_again(&self, id: BranchId, opened: &SavedBranch) -> Result<Revision, EditError> {
+    /// `cursor` is the moment at which the branch was open, if it was.
+    pub(super) fn delete_again(
+        &self,
+        deleted: &SavedBranch,
+        opened: &SavedBranch,
+        cursor: Option<Moment>,
+    ) -> Result<Revision, EditError> {
         let mut history = self.clone();
-        history.remove(id);
-        history.open_version(opened, None)
+        history.remove(deleted.id);
+        history.open_version(opened, cursor.map(|cursor| opened.moment_like(cursor, deleted)))
     }
 
     /// The branch with the id of this version if it has the same run, or else any other one that has.
@@ -118,19 +147,19 @@ impl History {
         let without = own.commands.get(at.given).map(|timed| timed.command.clone());
         let fork = Some(Fork { parent: own.id, at, with: None, without });
         let id = self.branch().id;
-        self.set_links(&Links { id, fork, undone: 1, edits: EditLinks { undone: None, ..version.edits } });
+        self.set_links(&Links { id, fork, is_from_undo: true, edits: version.edits });
         Ok(id)
     }
 
     /// Starts a branch with the id and the name of this version, and opens it.
     fn put_back(&mut self, version: &SavedBranch) -> Result<BranchId, EditError> {
         self.start_version(version)?;
-        let SavedBranch { id, undone, edits, .. } = *version;
+        let SavedBranch { id, is_from_undo, edits, .. } = *version;
         let branch = &mut self.branches[self.current];
         (branch.id, branch.name) = (id, version.name.clone());
         self.branches.order_by_key(Branch::id);
         self.current = self.place_of(id).unwrap_or(0);
-        self.set_links(&Links { id, fork: version.fork.clone(), undone: undone as usize, edits });
+        self.set_links(&Links { id, fork: version.fork.clone(), is_from_undo, edits });
         Ok(id)
     }
 
@@ -149,7 +178,7 @@ impl History {
         let edits = links.edits.among(|id| self.get(id).is_some());
         let branch = &mut self.branches[place];
         branch.fork.clone_from(&links.fork);
-        branch.undone = if has_parent { links.undone } else { 0 };
+        branch.is_from_undo = has_parent && links.is_from_undo;
         branch.edits = edits;
     }
 
@@ -158,7 +187,7 @@ impl History {
         let Some(branch) = self.get(id) else { return };
         let is_played = branch.fork.as_ref().is_none_or(|fork| fork.at != branch.head);
         let has_child = self.branches().any(|other| other.fork().is_some_and(|fork| fork.parent == id));
-        if branch.undone > 0 && branch.name.is_none() && !is_played && !has_child {
+        if branch.is_from_undo && branch.name.is_none() && !is_played && !has_child {
             self.remove(id);
         }
     }
@@ -168,5 +197,17 @@ impl Branch {
     /// Whether this version has more commands, and all of them come after the head.
     fn is_beginning_of(&self, version: &SavedBranch) -> bool {
         self.commands.len() < version.commands.0.len() && self.head <= version.same_until(self)
+    }
+}
+
+impl SavedBranch {
+    /// Where the cursor arrives if it comes from a moment of another branch. [`History::switch`] does this for branches that exist.
+    fn moment_like(&self, moment: Moment, other: &Self) -> Moment {
+        let is_earlier = |timed: &&TimedCommand| timed.at_us < moment.at_us;
+        let past = other.commands.0.get(..moment.given).unwrap_or_default();
+        let is_shared = self.commands.0.starts_with(past)
+            && self.commands.0.iter().take_while(is_earlier).count() <= past.len();
+        let same = if is_shared { moment } else { Moment::after(moment.at_us) };
+        same.min(Moment::after(self.head_us))
     }
 }

@@ -17,6 +17,8 @@ pub struct VersionId(usize);
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Versions {
     list: Vec<Version>,
+    /// The last one in full, so that the next one does not need all patches.
+    last: Option<SavedBranch>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -116,7 +118,8 @@ impl Versions {
     }
 
     pub(super) fn add(&mut self, branch: &SavedBranch) -> VersionId {
-        let version = self.list.iter().fold(Lists::default(), Lists::followed_by).version_for(branch.clone());
+        let last = self.last.replace(branch.clone()).map(|last| Lists::default().version_for(last));
+        let version = last.iter().fold(Lists::default(), Lists::followed_by).version_for(branch.clone());
         self.list.push(version);
         VersionId(self.list.len() - 1)
     }
@@ -147,11 +150,26 @@ impl Versions {
             last_kept = lists.clone();
             id.0 = kept.len() - 1;
         }
-        self.list = kept;
+        *self = Self::of(kept);
+    }
+
+    fn of(list: Vec<Version>) -> Self {
+        let lists = list.iter().fold(Lists::default(), Lists::followed_by);
+        let last = list.last().map(|version| lists.branch_in(&version.shell));
+        Self { list, last }
     }
 }
 
-codec_of_record!(Versions { list });
+impl Codec for Versions {
+    fn write(&self, out: &mut Vec<u8>) {
+        self.list.write(out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        Codec::read(from).map(Self::of)
+    }
+}
+
 codec_of_record!(Version { shell, commands, pins });
 
 impl<T: Codec> Codec for Patch<T> {

@@ -1,5 +1,6 @@
 //! Tests of branches.
 
+use recraft_history::undo::{Direction, RunChange, UndoStack};
 use recraft_history::{BRANCHES_MAX, History, MarkKinds, Moment, NotDone, StopReason};
 use recraft_protocol::types::NodeId;
 use recraft_sim::command::Command;
@@ -7,7 +8,7 @@ use recraft_sim::presets::Preset;
 use recraft_sim::rng::Rng;
 use recraft_sim::run::Run;
 
-use super::{assert_same, played, random_runs, scenario};
+use super::{assert_same, played, random_runs, scenario, step, undo};
 
 fn crash(node: u32) -> Command {
     Command::Crash { node: NodeId(node) }
@@ -32,7 +33,7 @@ fn a_command_at_the_head_continues_the_branch() {
 fn a_new_branch_from_the_past_leaves_the_old_branch_unchanged() {
     let mut history = history_with_a_crash();
     let (first, before) = (history.branch().id(), history.world().full_hash());
-    history.seek(history.undo_to().unwrap());
+    history.seek(history.before_last_command().unwrap());
     history.act(crash(3)).unwrap();
     history.play_to(4_000_000);
     let fork = history.branch().fork().cloned().unwrap();
@@ -106,7 +107,7 @@ fn nested_branches_always_match_their_own_runs() {
                         history.switch(id)
                     });
                 }
-                _ => _ = if rng.percent(50) { history.undo() } else { history.redo() },
+                _ => _ = undo(&mut history),
             }
             assert_same(&history, &history.run());
             most = most.max(history.branches().count());
@@ -171,18 +172,18 @@ fn at_the_limit_the_oldest_branch_without_a_name_goes() {
 fn after_undo_the_run_goes_on_without_the_command() {
     let mut history = history_with_a_crash();
     let (first, end) = (history.branch().id(), history.world().full_hash());
-    assert_eq!(history.undo(), Ok(true));
+    let mut stack = UndoStack::infer(&history, 0);
+    assert!(step(&mut stack, Direction::Undo, &mut history));
     assert_eq!((history.moment(), history.is_at_head()), (Moment { at_us: 2_000_000, given: 0 }, true));
-    assert_eq!(history.undo(), Ok(false), "there is nothing more to undo");
+    assert!(!step(&mut stack, Direction::Undo, &mut history), "there is nothing more to undo");
     history.play_to(3_000_000);
     assert_eq!(history.world().full_hash(), Preset::Five.run(1).play(3_000_000).full_hash());
     // Redo brings it back, and with it the future that it had.
-    assert_eq!(history.redone().map(|timed| &timed.command), Some(&crash(2)));
-    assert_eq!(history.redo(), Ok(true));
+    assert!(step(&mut stack, Direction::Redo, &mut history));
     assert_eq!((history.branch().id(), history.moment().given), (first, 1));
     history.seek_us(3_000_000);
     assert_eq!(history.world().full_hash(), end);
-    assert_eq!(history.redo(), Ok(false));
+    assert!(!step(&mut stack, Direction::Redo, &mut history));
 }
 
 #[test]
@@ -190,21 +191,21 @@ fn redo_brings_commands_back_one_by_one_until_you_do_something_else() {
     let mut history = history_with_a_crash();
     history.act(crash(3)).unwrap();
     history.play_to(4_000_000);
-    let given = |history: &History| {
-        assert_same(history, &history.run());
+    let mut stack = UndoStack::infer(&history, 0);
+    let mut press = |direction| {
+        assert!(step(&mut stack, direction, &mut history));
+        assert_same(&history, &history.run());
         (history.moment().given, history.run().commands.len(), history.branches().count())
     };
-    assert_eq!((history.undo(), given(&history)), (Ok(true), (1, 1, 2)));
-    assert_eq!((history.undo(), given(&history)), (Ok(true), (0, 0, 2)), "an empty branch is not kept");
-    assert_eq!(
-        (history.redo(), given(&history)),
-        (Ok(true), (1, 1, 2)),
-        "the second crash is still taken back"
-    );
-    assert_eq!((history.redo(), given(&history)), (Ok(true), (2, 2, 1)));
-    history.undo().unwrap();
+    assert_eq!(press(Direction::Undo), (1, 1, 2));
+    assert_eq!(press(Direction::Undo), (0, 0, 2), "an empty branch is not kept");
+    assert_eq!(press(Direction::Redo), (1, 1, 2), "the second crash is still taken back");
+    assert_eq!(press(Direction::Redo), (2, 2, 1));
+    press(Direction::Undo);
+    let before = history.snapshot();
     history.act(crash(4)).unwrap();
-    assert_eq!((history.redo(), history.redone()), (Ok(false), None));
+    stack.record_run(RunChange::Command(crash(4)), &before, &history, false);
+    assert_eq!(stack.next(Direction::Redo), None);
     let fork = history.branch().fork().cloned().unwrap();
     assert_eq!((fork.with, fork.without), (Some(crash(4)), Some(crash(3))));
 }

@@ -1,6 +1,7 @@
 //! What edits do to the other commands of a run. `crates/lab/share/tests/share/edited.rs` tries random edits of random runs.
 
 use recraft_history::edit::{Edit, EditError, PREVIEW_US, Pin, PinId};
+use recraft_history::undo::{Direction, RunChange, UndoStack};
 use recraft_history::{History, Misfit};
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::message::Body;
@@ -170,7 +171,7 @@ fn leaving_a_command_out_does_not_bring_in_a_hollow_pin() {
     for at_us in [SECOND, 2 * SECOND] {
         let mut history = history_of(&[crash(1), crash(2)]);
         history.edit(&moved(1, at_us, Some(1))).unwrap();
-        history.seek(history.undo_to().unwrap());
+        history.seek(history.before_last_command().unwrap());
         history.leave_out().unwrap();
         assert_eq!(commands(&history), []);
         assert!(!history.editor().unwrap().pins()[0].is_on);
@@ -193,9 +194,12 @@ fn pins_that_are_still_to_come_keep_their_meaning_after_a_command_and_its_undo()
     let mut history = history_of(&[crash(3), split(2), merge(3, 4)]);
     history.seek_us(1_500_000);
     switch(&mut history, 0, false);
+    let before = history.snapshot();
     history.act(split(1)).unwrap();
+    let mut stack = UndoStack::default();
+    stack.record_run(RunChange::Command(split(1)), &before, &history, false);
     assert_eq!(commands(&history), [split(1), split(2), merge(5, 6)]);
-    history.undo().unwrap();
+    super::step(&mut stack, Direction::Undo, &mut history);
     assert_eq!(commands(&history), [split(2), merge(3, 4)]);
     assert!(!history.editor().unwrap().pins()[0].is_on);
 }

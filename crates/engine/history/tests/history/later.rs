@@ -1,6 +1,7 @@
 //! A command that is added in the past keeps the later ones, and undo takes edits back.
 
 use recraft_history::edit::{Edit, Pin, PinId};
+use recraft_history::undo::{Direction, UndoStack};
 use recraft_history::{History, Misfit, Restoring};
 use recraft_protocol::settings::Settings;
 use recraft_protocol::types::{ClusterId, NodeId};
@@ -102,7 +103,7 @@ fn a_command_for_a_message_never_hits_another_message() {
 }
 
 #[test]
-fn undo_takes_edits_and_commands_back_in_order_also_after_a_reload() {
+fn an_inferred_stack_takes_edits_and_commands_back_in_order_also_after_a_reload() {
     let mut history = before(&[crash(1)]);
     let mut runs = vec![history.run()];
     add(&mut history, crash(2));
@@ -112,14 +113,16 @@ fn undo_takes_edits_and_commands_back_in_order_also_after_a_reload() {
     runs.push(history.run());
     history.edit(&Edit::Switch { pin: PinId(0), on: false }).unwrap();
     runs.push(history.run());
+    let mut stack = UndoStack::infer(&history, 1);
     for run in runs.iter().rev().skip(1) {
         history = Restoring::new(history.save(), None).finish();
-        assert_eq!(history.undo(), Ok(true));
+        assert!(super::step(&mut stack, Direction::Undo, &mut history));
         assert_eq!(history.run(), *run);
     }
+    assert_eq!(stack.next(Direction::Undo), None);
     for run in &runs[1..] {
         history = Restoring::new(history.save(), None).finish();
-        assert_eq!(history.redo(), Ok(true));
+        assert!(super::step(&mut stack, Direction::Redo, &mut history));
         assert_eq!(history.run(), *run);
     }
 }

@@ -11,6 +11,7 @@ mod search;
 mod seek;
 mod tracks;
 
+use recraft_history::undo::{Direction, UndoStack};
 use recraft_history::{History, Moment};
 use recraft_search::explore::{explore, seed_of};
 use recraft_sim::command::{Command, TimedCommand};
@@ -73,4 +74,18 @@ fn assert_same(history: &History, run: &Run) {
     assert!(expected.events().rev().take(both).eq(world.events().rev().take(both)));
     assert!(expected.checks().violations().eq(world.checks().violations()));
     assert!(expected.checks().must_hold().eq(world.checks().must_hold()));
+}
+
+/// Presses Undo or Redo. Returns whether there was a change.
+fn step(stack: &mut UndoStack, direction: Direction, history: &mut History) -> bool {
+    let Some(mut revision) = stack.revise(direction, history).unwrap() else { return false };
+    while !revision.go_on(u64::MAX).unwrap() {}
+    *history = revision.finish();
+    stack.step(direction, &mut Vec::new());
+    true
+}
+
+/// Takes the latest command or edit back.
+fn undo(history: &mut History) -> bool {
+    step(&mut UndoStack::infer(history, 0), Direction::Undo, history)
 }

@@ -1,13 +1,14 @@
 //! A restored history has the same branches, and behaves the same from then on.
 
 use recraft_history::edit::{Edit, PinId};
+use recraft_history::undo::UndoStack;
 use recraft_history::{BranchId, History, Moment, Restoring, SavedHistory};
 use recraft_protocol::types::NodeId;
 use recraft_sim::codec;
 use recraft_sim::command::Command;
 use recraft_sim::rng::Rng;
 
-use super::{assert_same, played, scenario};
+use super::{assert_same, played, scenario, undo};
 
 /// One ordinary action on the history.
 fn act(history: &mut History, rng: &mut Rng) {
@@ -19,8 +20,7 @@ fn act(history: &mut History, rng: &mut Rng) {
         3 | 4 => history.seek_us(rng.below(history.branch().head().at_us + 1)),
         5 | 6 => _ = history.act(Command::Crash { node }),
         7 => _ = history.act(Command::Timeout { node }),
-        8 => _ = history.undo(),
-        9 => _ = history.redo(),
+        8 | 9 => _ = undo(history),
         10 => _ = history.switch(id),
         11 => history.rename(id, "año <b>1</b>"),
         12 => _ = history.edit(&Edit::Switch { pin: PinId(0), on: false }),
@@ -45,8 +45,8 @@ fn a_restored_history_is_the_same_after_any_actions() {
         let mut again = restored(&history);
         assert_eq!(again.save(), history.save(), "seed {seed}");
         assert_eq!(again.world().full_hash(), history.world().full_hash(), "seed {seed}");
-        assert_eq!((again.redone(), again.last_command()), (history.redone(), history.last_command()));
-        assert_eq!(again.undoes_edit(), history.undoes_edit());
+        assert_eq!(again.last_command(), history.last_command());
+        assert_eq!(UndoStack::infer(&again, 0), UndoStack::infer(&history, 0), "seed {seed}");
         assert!(again.kept() <= history.kept(), "the branches share their past");
         for branch in history.branches() {
             let same = again.get(branch.id()).expect("it is there");
@@ -78,7 +78,7 @@ fn a_changed_code_is_refused_or_gives_a_history_that_works() {
     history.act(Command::Crash { node: NodeId(1) }).unwrap();
     history.seek_us(200_000);
     history.act(Command::Crash { node: NodeId(2) }).unwrap();
-    history.undo().unwrap();
+    assert!(undo(&mut history));
     let good = codec::write(&history.save());
     let setup = codec::write(&history.run().setup).len();
     let mut refused = 0;
@@ -90,7 +90,7 @@ fn a_changed_code_is_refused_or_gives_a_history_that_works() {
             continue;
         };
         let mut again = Restoring::new(saved, None).finish();
-        let _ = (again.redo(), again.undo());
+        undo(&mut again);
         assert_same(&again, &again.run());
     }
     assert!(refused > 50, "{refused}");

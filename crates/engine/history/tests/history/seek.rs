@@ -77,19 +77,19 @@ fn undo_and_redo_pass_through_every_state() {
     let mut history = played(&run, 6_000_000);
     let played = history.moment().given;
     for given in (0..played).rev() {
-        let to = history.undo_to().unwrap();
+        let to = history.before_last_command().unwrap();
         assert_eq!(to, Moment { at_us: run.commands[given].at_us, given });
         history.seek(to);
         assert_same(&history, &run);
     }
-    assert_eq!(history.undo_to(), None);
+    assert_eq!(history.before_last_command(), None);
     for given in 1..=played {
         assert_eq!(history.next_command(), Some(&run.commands[given - 1]));
-        history.seek(history.redo_to().unwrap());
+        history.seek(history.after_next_command().unwrap());
         assert_eq!((history.moment().given, history.last_command()), (given, Some(&run.commands[given - 1])));
         assert_same(&history, &run);
     }
-    assert_eq!((history.redo_to(), history.branches().count()), (None, 1));
+    assert_eq!((history.after_next_command(), history.branches().count()), (None, 1));
 }
 
 #[test]

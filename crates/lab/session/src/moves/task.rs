@@ -9,7 +9,7 @@ use recraft_sim::command::{Command, TimedCommand};
 
 use super::MoveStep;
 use super::tools::{Reach, buttons_max, has_one_request, side_of, with_node_switched};
-use crate::{Session, Travel};
+use crate::Session;
 
 /// Whether presses are enough for a task. Changes of the members need a form: one action can add and remove several nodes.
 fn is_by_hand(task: &Task) -> bool {
@@ -88,8 +88,16 @@ impl Session {
 
     /// Further presses change a cut from its moment, so that it stays one action.
     fn cut_in_task(&mut self, side: NodeSet) {
-        if self.latest_cut().is_some() {
-            self.travel(Travel::Undo);
+        if self.latest_cut().is_some()
+            && let Some(before_cut) = self.history.before_last_command()
+        {
+            self.undo.replaces_latest =
+                self.history.last_command().is_some_and(|cut| self.is_latest_change(&cut.command));
+            self.playback.pause();
+            self.history.seek(before_cut);
+            let done = self.history.leave_out();
+            self.explain(done.map(drop));
+            self.catch_up_with_cursor();
         }
         if !side.is_empty() && side != self.world().everyone() {
             self.give_in_task(cut_around(side, self.world()));

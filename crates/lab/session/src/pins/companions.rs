@@ -1,4 +1,4 @@
-//! A cut of both directions of a link consists of two commands. For the user it is one fault, so edits and Undo take both.
+//! A cut of both directions of a link consists of two commands. For the user it is one fault, so edits take both.
 //! The same holds for a drawn cut, and the placements of clients that it has made. Edits also take a forced recovery together with
 //! the crashes and restarts of its survivors.
 
@@ -12,19 +12,6 @@ fn are_twins(one: &TimedCommand, other: &TimedCommand) -> bool {
         _ => return false,
     };
     one.at_us == other.at_us && reverse == other.command
-}
-
-/// Whether Undo and Redo take a command together with the next one: this is its twin, or both belong to a drawn cut.
-pub(crate) fn is_followed_by_companion<'a>(
-    own: &TimedCommand,
-    later: impl Iterator<Item = &'a TimedCommand>,
-) -> bool {
-    let mut same_time = later.take_while(|next| next.at_us == own.at_us);
-    if !is_placement(&own.command) {
-        return same_time.next().is_some_and(|next| are_twins(own, next));
-    }
-    let next = same_time.find(|next| !is_placement(&next.command));
-    next.is_some_and(|next| matches!(next.command, Command::Partition { .. }))
 }
 
 const fn is_placement(command: &Command) -> bool {

@@ -8,6 +8,7 @@ use recraft_sim::command::Command;
 use recraft_sim::{codec_of_choice, codec_of_record};
 
 use super::companions::{with_companions, with_repairs};
+use super::lanes::NUDGE_US;
 use super::words::edit_error;
 use crate::aids::FaultKind;
 use crate::aids::storm::{edit_for_random_faults, words_for_shortening};
@@ -19,7 +20,7 @@ use crate::{PinAction, Session};
 pub struct EditRequest {
     pub edit: Edit,
     pub what: RunChange,
-    /// The pin that a key or a button moves. Several such moves in a row become one edit.
+    /// The pin that a key, a button or a field moves. Several such moves in a row leave one branch.
     pub nudged: Option<PinId>,
     /// Whether it becomes a part of the edit before it.
     pub amends: bool,
@@ -127,6 +128,8 @@ impl Session {
         request.nudged = nudged;
         request.amends =
             nudged.is_some_and(|pin| self.record.pins.nudged == Some((pin, self.history.branch().id())));
+        self.undo.small_moves =
+            if is_small_move(edit, editor.pins()) { self.undo.small_moves.saturating_add(1) } else { 0 };
         // The stage stays at the moment that it has shown during the drag.
         if let Edit::Move { at_us, .. } = *edit {
             request.cursor_us = Some(at_us);
@@ -154,14 +157,20 @@ impl Session {
     pub(crate) fn finish_edit(&mut self, request: EditRequest, before: &Snapshot) {
         if !before.is_of(&self.history) {
             self.record.pins.nudged = request.nudged.map(|pin| (pin, self.history.branch().id()));
-            if self.has_undo_stack() {
-                self.undo.stack.record_run(request.what, before, &self.history, request.amends);
-            }
+            let continues = request.amends && self.undo.small_moves > 1;
+            self.undo.stack.record_run(request.what, before, &self.history, continues);
         }
         if let Some(Sequel::Shortened(count)) = request.sequel {
             self.shortened = Some(words_for_shortening(count, self.lanes()));
         }
     }
+}
+
+/// Whether an edit moves a pin no further than a key does, and leaves it at its node.
+fn is_small_move(edit: &Edit, pins: &[Pin]) -> bool {
+    let Edit::Move { pin: id, at_us, node } = *edit else { return false };
+    let Some(pin) = pins.iter().find(|pin| pin.id == id) else { return false };
+    pin.at_us.abs_diff(at_us) <= NUDGE_US && (node.is_none() || node == pin.node())
 }
 
 fn first_of(edit: &Edit) -> Option<&Edit> {

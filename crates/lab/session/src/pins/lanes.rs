@@ -10,7 +10,7 @@ use super::drag::snap_targets;
 use super::overview::BranchOverview;
 
 /// Earlier and Later move a pin this far if no step begins on the way.
-const NUDGE_US: u64 = 100_000;
+pub(super) const NUDGE_US: u64 = 100_000;
 
 /// The parts of a session that the lanes and the aids read. It only borrows them, so it is cheap to make.
 #[derive(Clone, Copy)]

@@ -37,6 +37,7 @@ pub struct TaskCard {
     /// Whether marks give the point. They do so a moment before the user sees the goal.
     pub counts_as_solved: bool,
     pub shows_replay: bool,
+    pub can_undo: bool,
     /// Whether the moment is before the start of the task.
     pub is_early: bool,
 }
@@ -91,6 +92,7 @@ impl Session {
                 })
                 .collect(),
             actions_max: task.actions_max,
+            can_undo: self.undoable().is_some(),
             time: task
                 .lasts_us_max
                 .map(|limit_us| (now.at_us.saturating_sub(begins.at_us).min(limit_us), limit_us)),

@@ -13,6 +13,7 @@
 mod card;
 mod replay;
 
+use recraft_history::undo::RunChange;
 use recraft_history::{BranchId, Moment};
 use recraft_i18n::t;
 use recraft_protocol::edition::Edition;
@@ -293,9 +294,12 @@ impl Session {
         self.playback.pause();
         let is_same =
             self.history.branch().commands().take(begins.given).eq(task.judge.start().commands.iter());
+        let before = self.history.snapshot();
         self.history.seek(begins);
         if !is_same || self.history.moment() != begins || self.history.leave_out().is_err() {
             self.open_attempt(|task| task.judge.start().clone());
+        } else if !before.is_of(&self.history) {
+            self.undo.stack.record_run(RunChange::NewAttempt, &before, &self.history, false);
         }
         self.catch_up_with_cursor();
     }
@@ -311,9 +315,10 @@ impl Session {
         let begins = task.judge.begins();
         self.reopen(|session| session.load_history(task.judge.watch(run), begins.at_us));
         self.task = Some(task);
+        self.infer_undo();
     }
 
-    /// The moment before which there is nothing to undo.
+    /// The moment at which the user can give their first command.
     pub fn task_begins(&self) -> Option<Moment> {
         self.task.as_ref().map(|task| task.judge.begins())
     }

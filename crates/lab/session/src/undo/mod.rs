@@ -1,19 +1,17 @@
-//! Undo and Redo. In the Sandbox, they go through one [`UndoStack`] of everything that the user has done. A lesson, a task or an
-//! embedded lab has only commands, which the branches themselves can take back (`commands`).
+//! Undo and Redo. They go through one [`UndoStack`] of everything that the user has done: in the Sandbox, a lesson, a task or a figure.
 
-mod commands;
 mod words;
 
+use recraft_history::BranchId;
 use recraft_history::undo::{Change, Direction, RunChange, Snapshot, UndoStack};
-use recraft_history::{BranchId, Fork};
 use recraft_i18n::t;
 use recraft_sim::command::Command;
 
-use super::Session;
 use super::branches::branches;
 use super::notes::NoteEdit;
 use super::pins::words::edit_error;
 use super::replays::Purpose;
+use super::{Action, Session, YouStep};
 
 #[derive(Default)]
 pub(crate) struct Undo {
@@ -22,39 +20,30 @@ pub(crate) struct Undo {
     pub(super) before_commands: Option<Snapshot>,
     /// What the user is doing to a note. More of the same joins the latest change.
     pub(super) note_edit: Option<NoteEdit>,
-    /// Whether the latest action has deleted a branch. This can be undone outside the Sandbox, too.
-    pub(super) follows_deletion: bool,
+    /// Whether the commands of the present action replace those of the latest change, and so become a part of it.
+    pub(super) replaces_latest: bool,
+    /// How many of the latest edits in a row are small moves of a pin.
+    pub(super) small_moves: u32,
+    /// What takes the latest action back, if the report says what it has done.
+    pub(super) reversal: Option<Direction>,
     /// How often Undo or Redo has changed a note.
     pub(super) restored_notes: u32,
 }
 
 impl Session {
-    /// Whether this is the Sandbox, where the stack records everything.
-    pub fn has_undo_stack(&self) -> bool {
-        self.allows_pins() && !self.has_task()
-    }
-
-    fn uses_stack(&self, direction: Direction) -> bool {
-        self.has_undo_stack() || (self.undo.follows_deletion && direction == Direction::Undo)
-    }
-
     pub(super) fn undo(&mut self) {
-        if !self.uses_stack(Direction::Undo) {
-            self.undo_command();
-        } else if self.is_editing() {
+        if self.is_editing() {
             self.stop_replay();
         } else if self.undo.stack.next(Direction::Undo).is_some() {
             self.begin_step(Direction::Undo);
         } else {
-            self.undo_unrecorded();
+            self.complaint = Some(t!("There is nothing to undo.").into());
         }
     }
 
     pub(super) fn redo(&mut self) {
-        if self.uses_stack(Direction::Redo) && self.undo.stack.next(Direction::Redo).is_some() {
+        if self.undo.stack.next(Direction::Redo).is_some() {
             self.begin_step(Direction::Redo);
-        } else if !self.uses_stack(Direction::Redo) || self.has_unrecorded_redo() {
-            self.redo_command();
         } else {
             self.complaint = Some(t!("There is nothing to redo.").into());
         }
@@ -64,6 +53,7 @@ impl Session {
         match self.undo.stack.revise(direction, &self.history) {
             Ok(Some(revision)) => {
                 self.playback.pause();
+                self.end_replay();
                 self.begin_replay(revision, Purpose::Step(direction));
             }
             Ok(None) => {
@@ -80,85 +70,48 @@ impl Session {
         self.report = action.map(|action| words::report(direction, &action));
         self.undo.stack.step(direction, &mut self.notes);
         self.undo.note_edit = None;
-        self.undo.follows_deletion = false;
+        self.undo.small_moves = 0;
+        self.undo.reversal =
+            Some(if direction == Direction::Undo { Direction::Redo } else { Direction::Undo });
     }
 
-    /// The latest change from before the stack began: in a link, in a lesson that is closed now, or in the storage of an earlier
-    /// release. The commands with which the run was opened are not the user's, so they stay.
-    fn unrecorded_change(&self) -> Option<RunChange> {
-        if self.history.undoes_edit() {
-            Some(RunChange::Edit)
-        } else if self.has_own_command() {
-            self.command_to_undo().cloned().map(RunChange::Command)
-        } else {
-            None
+    /// Lets Undo take back the edits and commands that came with the run, unless the stack knows them already. The commands of a
+    /// scenario, a link or the start of a task stay.
+    pub(super) fn infer_undo(&mut self) {
+        if self.undo.stack.is_empty() && !self.has_lesson() {
+            let fixed = self.task_begins().map_or(self.origin.commands, |begins| begins.given);
+            self.undo.stack = UndoStack::infer(&self.history, fixed);
         }
     }
 
-    /// Whether the run has more commands than at first, or one that has replaced the rest of a script.
-    fn has_own_command(&self) -> bool {
-        let branch = self.history.branch();
-        let mut forks = std::iter::successors(branch.fork(), |fork| self.history.get(fork.parent)?.fork());
-        let has_its_command = |fork: &Fork| {
-            let command = branch.commands().nth(fork.at.given).map(|timed| &timed.command);
-            command.is_some() && command == fork.with.as_ref()
-        };
-        branch.commands().count() > self.origin.commands || forks.any(has_its_command)
-    }
-
-    fn undo_unrecorded(&mut self) {
-        let Some(what) = self.unrecorded_change() else {
-            self.complaint = Some(t!("There is nothing to undo.").into());
-            return;
-        };
-        if matches!(what, RunChange::Command(_)) && self.undoes_from_head() {
-            self.history.seek(self.history.branch().head());
-        }
-        let after = self.history.snapshot();
-        self.undo_command();
-        if !after.is_of(&self.history) {
-            self.report = Some(words::report(Direction::Undo, &words::run_change(&what, self.names())));
-            self.undo.stack.record_reversed(what, &self.history, &after);
-        }
-    }
-
-    fn has_unrecorded_redo(&self) -> bool {
-        let has_taken_back = self.history.next_command().is_none() && self.history.redone().is_some();
-        self.undo.stack.is_empty() && (self.history.redoes_edit() || has_taken_back)
+    /// Makes all commands so far a part of the start of the run. Call this when the lab has given them, and not the user.
+    pub fn take_as_start(&mut self) {
+        self.origin.commands = self.history.branch().commands().count();
+        self.undo = Undo::default();
     }
 
     /// What Undo would take back, in words.
     pub fn undoable(&self) -> Option<String> {
-        if !self.uses_stack(Direction::Undo) {
-            return self.undoable_command();
-        }
         if let Some(what) = self.unfinished_edit() {
             return Some(words::run_change(what, self.names()));
         }
-        match self.undo.stack.next(Direction::Undo) {
-            Some(change) => Some(words::change(change, self.names())),
-            None => Some(words::run_change(&self.unrecorded_change()?, self.names())),
-        }
+        Some(words::change(self.undo.stack.next(Direction::Undo)?, self.names()))
     }
 
     /// What Redo would bring back, in words.
     pub fn redoable(&self) -> Option<String> {
-        if !self.uses_stack(Direction::Redo) || self.has_unrecorded_redo() {
-            return self.redoable_command();
-        }
         Some(words::change(self.undo.stack.next(Direction::Redo)?, self.names()))
     }
 
-    /// Says what is gone, if Undo would bring a note or a branch back.
-    pub fn latest_deletion(&self) -> Option<String> {
-        if !self.uses_stack(Direction::Undo) {
-            return None;
-        }
-        match self.undo.stack.next(Direction::Undo)? {
-            Change::Note { after: None, .. } => Some(t!("The note is removed.").into()),
-            Change::Deletion { name, .. } => Some(t!("The branch “{name}” is deleted.", name)),
-            Change::Note { .. } | Change::Run { .. } | Change::Rename { .. } => None,
-        }
+    /// Whether Undo or Redo takes back what the [report](Self::report) says.
+    pub const fn reversal(&self) -> Option<Direction> {
+        self.undo.reversal
+    }
+
+    /// Says what is gone, and offers to bring it back.
+    pub(super) fn report_deletion(&mut self, report: String) {
+        self.report = Some(report);
+        self.undo.reversal = Some(Direction::Undo);
     }
 
     /// It changes when a field with the text of a note becomes outdated.
@@ -166,15 +119,39 @@ impl Session {
         self.undo.restored_notes
     }
 
+    /// Notes how the run is before an action, if Undo takes its commands back.
+    pub(super) fn prepare_record(&mut self, action: &Action) {
+        let is_recorded = match action {
+            // A move in a lesson is an attempt, which its card takes back.
+            Action::Move(_) => self.has_task(),
+            Action::You(step) => matches!(step, YouStep::Answer(_) | YouStep::Other),
+            _ => action.gives_commands(),
+        };
+        if is_recorded {
+            self.undo.before_commands = Some(self.history.snapshot());
+        }
+    }
+
     /// Records all commands of the present action as one change.
     pub(super) fn record_commands(&mut self) {
+        let replaces_latest = std::mem::take(&mut self.undo.replaces_latest);
         let Some(before) = self.undo.before_commands.take() else { return };
         if before.is_of(&self.history) {
             return;
         }
-        let given = self.history.branch().commands().take(self.history.moment().given);
-        let what = change_of_commands(given.skip(before.cursor().given).map(|timed| &timed.command));
-        self.undo.stack.record_run(what, &before, &self.history, false);
+        let mut what = change_of_commands(before.given_since(&self.history));
+        if what == RunChange::Edit
+            && let Some(command) = before.first_left_out(&self.history)
+        {
+            what = RunChange::Removal(command.clone());
+        }
+        self.undo.stack.record_run(what, &before, &self.history, replaces_latest);
+    }
+
+    /// Whether Undo would take back this command.
+    pub(super) fn is_latest_change(&self, command: &Command) -> bool {
+        let latest = self.undo.stack.next(Direction::Undo);
+        matches!(latest, Some(Change::Run { what: RunChange::Command(latest), .. }) if latest == command)
     }
 
     pub(super) fn rename_branch(&mut self, id: BranchId, name: &str) {
@@ -182,18 +159,13 @@ impl Session {
         if self.name_of_branch(id) == name {
             return;
         }
-        if self.has_undo_stack() {
-            self.undo.stack.rename(&mut self.history, id, name);
-        } else {
-            self.history.rename(id, name);
-        }
+        self.undo.stack.rename(&mut self.history, id, name);
     }
 
     pub(super) fn delete_branch(&mut self, id: BranchId) {
         let name = self.name_of_branch(id);
-        if self.undo.stack.delete(&mut self.history, id, name) {
-            self.undo.follows_deletion = true;
-            self.report = self.latest_deletion();
+        if self.undo.stack.delete(&mut self.history, id, name.clone()) {
+            self.report_deletion(t!("The branch “{name}” is deleted.", name));
         } else {
             self.complaint = Some(t!("The last branch cannot be deleted.").into());
         }

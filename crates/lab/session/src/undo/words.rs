@@ -26,14 +26,15 @@ pub(super) fn change(change: &Change, names: &NodeNames) -> String {
 
 pub(super) fn run_change(what: &RunChange, names: &NodeNames) -> String {
     match what {
-        RunChange::Command(command) => command_words(command, names),
+        RunChange::Command(command) | RunChange::Inferred(Some(command)) => command_words(command, names),
         RunChange::Move(pin) => t!("move “{pin}”", pin = command_words(pin, names)),
         RunChange::SwitchOn(pin) => t!("switch on “{pin}”", pin = command_words(pin, names)),
         RunChange::SwitchOff(pin) => t!("switch off “{pin}”", pin = command_words(pin, names)),
         RunChange::Removal(pin) => t!("remove “{pin}”", pin = command_words(pin, names)),
         RunChange::RandomFaults => t!("add random faults").into(),
         RunChange::Shortening => t!("shorten the run").into(),
-        RunChange::Edit => t!("the last edit").into(),
+        RunChange::Edit | RunChange::Inferred(None) => t!("the last edit").into(),
+        RunChange::NewAttempt => t!("start again").into(),
     }
 }
 

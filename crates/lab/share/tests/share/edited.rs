@@ -1,6 +1,7 @@
 //! Random edits of random runs, and how they are saved.
 
 use recraft_history::edit::{Edit, EditError, Editor, Pin, PinId};
+use recraft_history::undo::{Direction, UndoStack};
 use recraft_history::{History, Restoring};
 use recraft_protocol::types::NodeId;
 use recraft_scenario::{parse, play, write};
@@ -156,8 +157,14 @@ fn edits_mix_with_commands_undo_and_time_travel() {
                 0 => history.play_to(rng.below(END_US)),
                 1 => history.seek_us(pin.at_us),
                 2 => _ = history.act(pin.command.clone()),
-                3 => _ = history.undo().unwrap(),
-                4 => _ = history.redo().unwrap(),
+                3 | 4 => {
+                    let stack = UndoStack::infer(&history, 0);
+                    let Some(mut revision) = stack.revise(Direction::Undo, &history).unwrap() else {
+                        continue;
+                    };
+                    while !revision.go_on(50).unwrap() {}
+                    history = revision.finish();
+                }
                 5 => {
                     let mut revision = history.revise(&random_edit(&editor, rng)[0], true, None).unwrap();
                     while !revision.go_on(50).unwrap() {}

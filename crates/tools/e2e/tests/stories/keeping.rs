@@ -81,7 +81,11 @@ fn a_run_outlasts_a_reload_another_page_and_another_language() {
         assert!(page.all("#outline-n5, [data-role=down]")?.is_empty());
         reload(page)?;
         page.find("#seed")?;
-        assert!(page.all("#earlier-section")?.is_empty(), "a reload makes no second run");
+        assert_eq!(
+            page.all(".earlier-run")?.len(),
+            1,
+            "it lists the run before, and a reload makes no other"
+        );
         go(page, -1)?;
         page.find("#outline-n5")?;
         expect_work(page, &time)?;
@@ -146,11 +150,31 @@ fn this_run_lists_all_earlier_runs() {
         page.show("state")?;
         page.unfold("earlier-section")?;
         page.expect_accessible("the earlier runs")?;
-        let runs = page.all(".earlier-runs button")?;
+        let runs = page.all(".earlier-runs .entry")?;
         let texts: Vec<String> = runs.iter().map(recraft_e2e::Element::text).collect::<Outcome<_>>()?;
         assert!(texts.len() == 2 && texts[1].contains("Five nodes\nSeed 7, 1 command"), "{texts:?}");
         runs[1].click()?;
         expect_run(page, &time)
+    });
+}
+
+#[test]
+fn a_run_outlasts_its_tab_until_it_is_deleted() {
+    in_each_browser(|page| {
+        page.open_as_is("preset=three")?;
+        let time = page.in_other_tab(work)?;
+        page.open_as_is("")?;
+        page.find("#kept-runs")?;
+        page.expect_accessible("the offer of a kept run")?;
+        page.find("#kept-runs")?.click()?;
+        expect_run(page, &time)?;
+
+        page.open("preset=three")?;
+        page.show("state")?;
+        page.unfold("earlier-section")?;
+        page.find("[id^=delete-run]")?.click()?;
+        page.find("#reversal:focus")?;
+        wait_until(page, "!Object.keys(localStorage).some((key) => key.startsWith('recraft-run-'))")
     });
 }
 
@@ -237,23 +261,24 @@ fn a_full_storage_gives_one_warning() {
 
 #[test]
 #[ignore = "soak"]
-fn the_language_changes_and_the_run_stays_if_the_storage_is_full() {
-    for is_full in ["this === localStorage", "true"] {
-        in_each_browser(|page| {
-            page.before_documents(&format!("() => {{ {} }}", full_storage_script(is_full)))?;
-            page.open("preset=three&seed=1")?;
-            crash(page, 1)?;
-            for (language, down) in [("Español", "caído"), ("English", "down")] {
-                page.find("#help-button")?.click()?;
-                load_again(page, || page.find("#language")?.choose(language))?;
-                let crashed = format!("#outline-n1[data-role={down}]");
-                page.find(&crashed)?;
-                reload(page)?;
-                page.find(&crashed)?;
-            }
-            Ok(())
-        });
-    }
+fn the_language_changes_only_if_the_run_can_be_stored() {
+    in_each_browser(|page| {
+        page.before_documents(&format!("() => {{ {} }}", full_storage_script("this === localStorage")))?;
+        page.open("preset=three&seed=1")?;
+        crash(page, 1)?;
+        for (language, down) in [("Español", "caído"), ("English", "down")] {
+            page.find("#help-button")?.click()?;
+            load_again(page, || page.find("#language")?.choose(language))?;
+            let crashed = format!("#outline-n1[data-role={down}]");
+            page.find(&crashed)?;
+            reload(page)?;
+            page.find(&crashed)?;
+        }
+        page.script::<()>(&full_storage_script("true"))?;
+        page.find("#help-button")?.click()?;
+        page.find("#language")?.choose("Español")?;
+        page.wait_for_text("Changing the language would lose your work")
+    });
 }
 
 #[test]

@@ -30,7 +30,7 @@ fn renaming_a_branch_only_renames_it_and_a_deleted_one_comes_back_by_keyboard() 
 
         page.press(key::ENTER)?;
         page.wait_for_text("The branch “keep me” is deleted.")?;
-        page.find("#undo-deletion:focus")?;
+        page.find("#reversal:focus")?;
         page.expect_accessible("a deleted branch")?;
         page.press(key::ENTER)?;
         page.wait_for_text("Undone: delete the branch “keep me”.")?;

@@ -1,6 +1,6 @@
-//! Undo and redo of edits. Each edit is a branch, so they only open another branch.
+//! How an edited branch refers to the version before it, which the lanes show as Before.
 
-use recraft_sim::codec_of_record;
+use recraft_sim::codec::{Codec, Reader, Unreadable};
 
 use super::{EditError, PendingEdit};
 use crate::{Branch, BranchId, History};
@@ -9,19 +9,29 @@ use crate::{Branch, BranchId, History};
 pub(crate) struct EditLinks {
     /// The branch before the latest edit. A branch inherits it from its parent.
     pub before: Option<BranchId>,
-    /// How many commands the run had right after that edit. Undo takes further commands back first.
+    /// How many commands the run had right after that edit.
     pub commands: usize,
-    /// The edit that undo has taken back to come here.
-    pub undone: Option<BranchId>,
 }
 
-codec_of_record!(EditLinks { before, commands, undone });
+/// Links and stored runs have a third field, which no longer means anything.
+impl Codec for EditLinks {
+    fn write(&self, out: &mut Vec<u8>) {
+        self.before.write(out);
+        self.commands.write(out);
+        None::<BranchId>.write(out);
+    }
+
+    fn read(from: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        let links = Self { before: Codec::read(from)?, commands: Codec::read(from)? };
+        Option::<BranchId>::read(from)?;
+        Ok(links)
+    }
+}
 
 impl EditLinks {
-    /// Without the links to missing branches, whose ids a new branch could get.
+    /// Without the link to a missing branch, whose id a new branch could get.
     pub(crate) fn among(mut self, exists: impl Fn(BranchId) -> bool) -> Self {
         self.before.take_if(|id| !exists(*id));
-        self.undone.take_if(|id| !exists(*id));
         self
     }
 }
@@ -44,7 +54,7 @@ impl History {
     /// none: the runs would differ in more than one thing.
     pub fn before(&self) -> Option<&Branch> {
         let branch = self.branch();
-        if self.undoes_edit() {
+        if self.is_just_edited() {
             return self.get(branch.edits.before?);
         }
         let fork = branch.fork.as_ref()?;
@@ -62,19 +72,15 @@ impl History {
         versions.take(self.branches.len()).fold(0, |us, branch| us.max(branch.head.at_us))
     }
 
-    /// Whether undo would take an edit back, and not a command.
-    pub fn undoes_edit(&self) -> bool {
+    /// Whether an edit has started the present branch, and no command has followed.
+    fn is_just_edited(&self) -> bool {
         let branch = self.branch();
         branch.edits.before.is_some() && branch.commands.len() <= branch.edits.commands
     }
 
-    pub fn redoes_edit(&self) -> bool {
-        self.branch().edits.undone.is_some()
-    }
-
     /// Like [`Self::branch_off_with`], but joins the edit with the one that has just been made. So many small moves leave one branch.
     pub(crate) fn amend_with(&mut self, pending: PendingEdit) -> Result<(), EditError> {
-        let can_join = self.undoes_edit() && self.branch().name.is_none();
+        let can_join = self.is_just_edited() && self.branch().name.is_none();
         let replaced = self.branch().id;
         self.branch_off_with(pending)?;
         if can_join && let Some(before) = self.get(replaced).and_then(|branch| branch.edits.before) {
@@ -82,29 +88,5 @@ impl History {
             self.remove(replaced);
         }
         Ok(())
-    }
-
-    pub(crate) fn undo_edit(&mut self) -> bool {
-        let edited = self.branch().id;
-        if !self.undoes_edit() {
-            return false;
-        }
-        if let Some(before) = self.branch().edits.before {
-            self.switch(before);
-            self.branches[self.current].edits.undone = Some(edited);
-        }
-        true
-    }
-
-    pub(crate) fn redo_edit(&mut self) -> bool {
-        let Some(edited) = self.branches[self.current].edits.undone.take() else { return false };
-        if !self.switch(edited) {
-            return false;
-        }
-        // The next redo can only bring a command back from the moment at which undo has left it.
-        if self.branch().undone > 0 {
-            self.seek(self.branch().head);
-        }
-        true
     }
 }
