@@ -132,7 +132,7 @@ pub fn app(on: &Callback<Msg>) -> App {
         app.what_if.restore_without_run(&app.page);
     }
     app.report_missing_language();
-    if is_plain && stored.is_none() && !app.page.session.has_lesson() {
+    if is_plain && stored.is_none() && app.page.is_sandbox() {
         earlier::offer(&mut app.page);
     }
     app

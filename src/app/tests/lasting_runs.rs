@@ -33,7 +33,15 @@ fn the_next_visit_offers_the_run_with_its_notes_its_branches_and_its_undo() {
     lab.run("2 c Undo 3 c");
     lab.add_note("n3 is down");
     let mut next = Lab::in_tab(1, "");
+    assert_eq!(
+        (next.notice(), next.text("kept-runs").as_str()),
+        ("", "Open your run"),
+        "on the first screen"
+    );
+    next.run("#sandbox-button");
     assert_eq!(next.notice(), OFFER);
+    next = Lab::in_tab(2, "");
+    assert_eq!(next.notice(), OFFER, "this visit begins in the Sandbox");
     next.run("#kept-runs");
     assert_eq!(next.session().history().save(), lab.session().history().save());
     assert_eq!(next.session().notes(), lab.session().notes());

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::model::Phase;
 use crate::features::lessons::course;
+use crate::features::this_run::earlier::way_to_kept_runs;
 use crate::msg::{Chapter, LessonsMsg, Msg};
 use crate::page::Page;
 use crate::ui::element::{Element, button, div, el, p, span};
@@ -25,12 +26,13 @@ pub fn first_screen(stage: Html, has_begun: bool, page: &Page) -> Element {
         .class("first-screen")
         .id("first-screen")
         .child(div("first-words").child(heading).child(el("p").child(lead)))
-        .child(ways_in(has_begun, &page.on))
+        .child(ways_in(has_begun, page))
         .child(div("first-stage").child(stage))
         .child(status(page))
 }
 
-fn ways_in(has_begun: bool, on: &Callback<Msg>) -> Element {
+fn ways_in(has_begun: bool, page: &Page) -> Element {
+    let on = &page.on;
     let begin = button("first-button")
         .id("start")
         .on_click(press(on, Msg::Lessons(LessonsMsg::Continue)))
@@ -42,7 +44,11 @@ fn ways_in(has_begun: bool, on: &Callback<Msg>) -> Element {
     let recraft = span("")
         .id("first-recraft")
         .child(t!("ReCraft extends Raft, so that a running cluster can split and merge."));
-    let shortcut = span("").child(t!("Know Raft?")).child(signs().space).child(split);
+    let (question, link) = match way_to_kept_runs(button("link"), page) {
+        Some(kept) => (t!("Back again?"), kept),
+        None => (t!("Know Raft?"), split),
+    };
+    let shortcut = span("").child(question).child(signs().space).child(link);
     div("first-ways").child(begin).child(el("p").child(recraft).child(signs().space).child(shortcut))
 }
 

@@ -97,17 +97,21 @@ fn run_is_deleted() -> &'static str {
 
 /// The button of a notice, if the notice is about earlier runs.
 pub fn button_of_notice(text: &str, page: &Page) -> Option<Element> {
-    let sends = |id, msg| button("button").id(id).on_click(press(&page.on, msg));
     if text == run_is_deleted() {
-        return Some(sends(REVERSAL, Msg::RestoreRun).child(t!("Undo")));
+        Some(button("button").id(REVERSAL).on_click(press(&page.on, Msg::RestoreRun)).child(t!("Undo")))
+    } else if text == runs_are_kept() {
+        way_to_kept_runs(button("button"), page)
+    } else {
+        None
     }
-    if text != runs_are_kept() {
-        return None;
-    }
-    Some(match page.activities.runs_of_other_tabs() {
+}
+
+/// Lets a button lead to the runs of earlier visits. `None` if there are none.
+pub fn way_to_kept_runs(made: Element, page: &Page) -> Option<Element> {
+    let (words, msg) = match page.activities.runs_of_other_tabs() {
         [] => return None,
-        [only] => sends("kept-runs", Msg::GoBack(only.visit.number)).child(t!("Open your run")),
-        [latest, ..] => sends("kept-runs", Msg::ShowAt(Column::Tab(ColumnTab::State), id_of(latest)))
-            .child(t!("Show your runs")),
-    })
+        [only] => (t!("Open your run"), Msg::GoBack(only.visit.number)),
+        [latest, ..] => (t!("Show your runs"), Msg::ShowAt(Column::Tab(ColumnTab::State), id_of(latest))),
+    };
+    Some(made.id("kept-runs").on_click(press(&page.on, msg)).child(words))
 }
