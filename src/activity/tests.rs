@@ -667,3 +667,27 @@ fn a_task_with_names_that_an_earlier_page_has_stored_comes_back() {
     assert_eq!(lab.session.names().of(NodeId(1)), "etcd-0");
     assert_eq!(lab.seen().task.map(|card| card.actions.len()), Some(1));
 }
+
+/// In this tab, a user has written a note, crashed n1 at the same time, moved the crash back by 1 ms, and undone that.
+#[test]
+fn a_tab_of_version_11_keeps_its_note_and_its_undo_and_its_run_outlasts_it() {
+    keep::clear();
+    let (_, stored) = recraft_share::text::read(include_str!("kept-in-version-11.txt")).unwrap();
+    let mut lab = Lab::new(Setting::Page);
+    assert!(lab.activities.read(&keep::text_of(stored)));
+    lab.go_to_own_run();
+    let note = lab.session.notes()[0].clone();
+    let after_crash = Moment { at_us: lab.session.run().commands[0].at_us, given: 1 };
+    assert_eq!(
+        (note.text.as_str(), note.moment_in(lab.session.history().branch())),
+        ("all are up", after_crash)
+    );
+    lab.act(Action::Travel(Travel::Redo));
+    assert_eq!(lab.session.run().commands[0].at_us, note.at_us - 1_000);
+    for _ in 0..2 {
+        lab.act(Action::Travel(Travel::Undo));
+    }
+    assert_eq!(lab.session.run().commands, []);
+    assert!(lab.activities.store_lasting_runs(&lab.session));
+    assert_eq!(keep::run_keys().len(), 1);
+}
