@@ -164,7 +164,7 @@ fn the_browser_is_asked_once_to_keep_the_storage_when_someone_returns_to_their_w
     let (mut lab, requests) = visit(1, DAY_US);
     assert_eq!(requests, 0, "there is no work yet");
     lab.run("1 c reload");
-    assert_eq!(visit(2, 0).1, 0, "another tab is not another visit");
+    assert_eq!(visit(2, 600_000_000).1, 0, "ten minutes later, it is the same visit");
     assert_eq!(visit(3, DAY_US).1, 1);
     assert_eq!(visit(4, DAY_US).1, 1);
 }
