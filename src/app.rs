@@ -321,7 +321,6 @@ impl App {
             Msg::Legend => self.toggle_legend(),
             Msg::GoBack(number) => self.go_back(number),
             Msg::DeleteRun(number) => earlier::delete(number, page),
-            Msg::RestoreRun => earlier::restore(page),
             Msg::Entry(entry) => self.go_to_entry(&entry),
             Msg::OtherTab => self.take_stored_work(),
             Msg::Leave => page.store_before_leaving(),

@@ -114,8 +114,6 @@ pub enum Msg {
     GoBack(u32),
     /// Delete the earlier run with this number.
     DeleteRun(u32),
-    /// Bring back the run that was deleted last.
-    RestoreRun,
     /// The browser's Back or Forward button has led to the entry of its history with this name.
     Entry(String),
     /// Another tab has stored progress or answers.

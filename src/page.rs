@@ -125,6 +125,11 @@ impl Page {
             // The pressed button goes with its branch.
             self.places.focus(REVERSAL);
         }
+        if action == Action::Travel(Travel::Redo) && browser::focused_id().is_some_and(|id| id == "task-redo")
+        {
+            // The button goes when nothing is left to redo.
+            self.places.focus("task-undo");
+        }
         if matches!(action, Action::Edit(Some(_)))
             && browser::focused_id().is_some_and(|id| id == "offer-members")
         {

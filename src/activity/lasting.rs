@@ -48,8 +48,13 @@ impl Visit {
 }
 
 impl Activities {
+    /// Lets the run on the stage go with the tab.
+    pub const fn make_private(&mut self) {
+        self.now.lasting = Lasting::Never;
+    }
+
     /// Whether a run that the lab makes from what is on the stage must go with the tab.
-    pub(super) fn stage_is_private(&self, session: &Session) -> bool {
+    pub fn stage_is_private(&self, session: &Session) -> bool {
         let is_log = !self.now.activity.has_run() || self.lost_log(session).is_some();
         let is_homework = session.has_task() || self.now.activity.student().is_some();
         is_log || is_homework || self.now.lasting == Lasting::Never
@@ -108,7 +113,7 @@ impl Activities {
         }
     }
 
-    /// Deletes one of the earlier runs. Until the next one is deleted, [`Self::restore_deleted_run`] brings it back.
+    /// Deletes one of the earlier runs. Until the page is closed, [`Self::restore_deleted_run`] brings it back.
     pub fn delete_run(&mut self, number: u32) {
         self.adopt(number);
         let Some(index) = self.kept.iter().position(|kept| kept.visit.number == number) else { return };
@@ -117,11 +122,15 @@ impl Activities {
             key.forget();
             kept.visit.lasting = Lasting::NotYet;
         }
-        self.deleted = Some(kept);
+        self.deleted.push(kept);
+    }
+
+    pub const fn has_deleted_run(&self) -> bool {
+        !self.deleted.is_empty()
     }
 
     pub fn restore_deleted_run(&mut self) {
-        if let Some(kept) = self.deleted.take() {
+        if let Some(kept) = self.deleted.pop() {
             self.kept.insert(0, kept);
         }
     }

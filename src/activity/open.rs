@@ -19,8 +19,8 @@ pub struct Activities {
     pub(super) kept: Vec<Kept>,
     /// The stored runs that this tab has not opened.
     pub(super) of_other_tabs: Vec<Kept>,
-    /// The run that the user has deleted last.
-    pub(super) deleted: Option<Kept>,
+    /// The runs that the user has deleted since the page was loaded, the latest last.
+    pub(super) deleted: Vec<Kept>,
     /// The highest number of a visit.
     pub(super) visits: u32,
     /// The numbers of the visits that a lecture has opened. It shows their answers, so they never give points.
@@ -88,7 +88,7 @@ impl Activities {
             now,
             kept: Vec::new(),
             of_other_tabs: Vec::new(),
-            deleted: None,
+            deleted: Vec::new(),
             visits: 1,
             lecture_visits: Vec::new(),
             returning: None,
@@ -158,12 +158,13 @@ impl Activities {
     /// # Errors
     /// Says why it cannot begin. Nothing has changed then.
     pub fn open(&mut self, opening: Opening, session: &mut Session) -> Result<Opened, String> {
-        let is_made_from_stage = matches!(opening, Opening::Sandbox | Opening::Example { .. });
-        let lasting = if is_made_from_stage && self.stage_is_private(session) {
-            Lasting::Never
-        } else {
-            Lasting::NotYet
+        let is_private = match opening {
+            Opening::Sandbox => self.stage_is_private(session),
+            // It can have the rule that a student has written.
+            Opening::Example { .. } => session.has_task(),
+            _ => false,
         };
+        let lasting = if is_private { Lasting::Never } else { Lasting::NotYet };
         let Begun { activity, session: begun, problem } = opening.begin(session, self.setting)?;
         // The browser's Back button must still lead to the slide of a lecture.
         let renews = self.now.activity.is_renewed_by(&activity) && !self.has_work(session) && self.counts();
@@ -231,7 +232,7 @@ impl Activities {
             self.now.address = None;
             self.now.from = None;
             if was_private {
-                self.now.lasting = Lasting::Never;
+                self.make_private();
             }
             self.events.push(Event::Closed);
         }

@@ -450,23 +450,6 @@ fn a_link_of_a_caption_and_a_log_have_a_way_back() {
 }
 
 #[test]
-fn a_run_that_is_made_from_a_log_goes_with_the_tab() {
-    for is_from_log in [true, false] {
-        keep::clear();
-        let mut lab = Lab::new(Setting::Page);
-        lab.open(WAYS[if is_from_log { 11 } else { 0 }](&lab));
-        // The second run is made from the first one.
-        for _ in 0..2 {
-            lab.open(WAYS[2](&lab));
-            lab.reload();
-            lab.act(crash(1));
-        }
-        assert!(lab.activities.store_lasting_runs(&lab.session));
-        assert_eq!(keep::run_keys().len(), if is_from_log { 0 } else { 2 });
-    }
-}
-
-#[test]
 fn a_log_that_is_not_kept_leaves_its_name_and_its_way_back() {
     let mut lab = Lab::new(Setting::Page);
     let run = lab.number();

@@ -13,6 +13,7 @@ use crate::features::lecture::presentation::Shows;
 use crate::features::lecture::sheet::SHEET;
 use crate::features::presenter::bar::BAR;
 use crate::features::stage::questions::{Answers, is_fresh_slide};
+use crate::features::this_run::earlier;
 use crate::msg::{Dialog, LessonsMsg, StartLogsMsg};
 use crate::page::opening::FORWARD;
 
@@ -82,6 +83,7 @@ impl App {
             after: self.destination(),
             cover: self.cover(),
             is_presenting: self.page.places.presenting,
+            has_deleted_run: earlier::offers_undo(&self.page),
             is_bar_focused: browser::has_focused_button(BAR),
             slide,
             has_history: slide == Some(SlideStep::Safe) && self.start_logs.history(&self.page).is_ok(),
@@ -161,6 +163,7 @@ impl App {
         match effect {
             Effect::Ignore => {}
             Effect::AskForChoice => page.complain(question_counts()),
+            Effect::RestoreRun => earlier::restore(&mut self.page),
             Effect::Act(Action::OpenOwnRun) => self.go_to_own_run(),
             Effect::Act(skip @ Action::Lesson(LessonStep::Skip)) => {
                 page.act(skip);

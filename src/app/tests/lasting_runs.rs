@@ -1,12 +1,14 @@
 //! The runs that outlast their tab, and reloads that the lab starts itself.
 
+use recraft_protocol::types::NodeId;
 use recraft_session::{Action, Preset, TaskStep};
+use recraft_sim::command::Command;
 
 use super::lab::Lab;
 use crate::activity::Kept;
 use crate::browser::simulated::BROWSER;
 use crate::keep::{self, RUN_CHARACTERS_MAX, RUNS_MAX};
-use crate::msg::{Column, ColumnTab, HandInMsg, Msg};
+use crate::msg::{Column, ColumnTab, HandInMsg, Msg, RunOfCase, WhatIfMsg};
 
 const OFFER: &str = "This browser has kept your earlier work in the Sandbox.";
 const DAY_US: u64 = 86_400_000_000;
@@ -107,7 +109,7 @@ fn settings_that_a_new_run_takes_over_do_not_make_it_worth_keeping() {
     let mut lab = Lab::led("three");
     let mut settings = *lab.session().world().settings();
     settings.extensions.pre_vote = true;
-    lab.command(recraft_sim::command::Command::SetSettings { settings });
+    lab.command(Command::SetSettings { settings });
     lab.send(Msg::Start { preset: Preset::Five, seed: None });
     lab.run("n reload");
     assert!(lab.session().world().settings().extensions.pre_vote);
@@ -127,6 +129,24 @@ fn what_is_left_of_a_task_goes_with_the_tab() {
 }
 
 #[test]
+fn a_run_of_an_experiment_is_kept_unless_the_experiment_is_about_a_real_outage() {
+    for (observed, kept) in [("", 1), ("observed 1s", 0)] {
+        // What the stage had before does not matter.
+        let mut lab = Lab::open("?lesson=stop-a-cluster");
+        lab.send(Msg::Act(Action::Task(TaskStep::Close)));
+        let text = format!(
+            "recraft scenario 1\nnodes 3\nseeds 2\n{observed}\nmeasure time until c1 has a leader within 3s\n"
+        );
+        for msg in [WhatIfMsg::Open(text), WhatIfMsg::Watch(RunOfCase { case: 0, nth: 0 })] {
+            lab.send(Msg::WhatIf(msg));
+            lab.wait();
+        }
+        lab.run("1 c");
+        assert_eq!((&*lab.session().title(), keep::run_keys().len()), ("A run of the experiment", kept));
+    }
+}
+
+#[test]
 fn a_deleted_run_is_gone_from_the_browser_until_undo_brings_it_back() {
     Lab::led("five").run("1 c");
     let mut next = Lab::in_tab(1, "?preset=three");
@@ -139,8 +159,19 @@ fn a_deleted_run_is_gone_from_the_browser_until_undo_brings_it_back() {
     );
     next.run("#reversal");
     assert_eq!((next.earlier_runs().len(), keep::run_keys().len()), (1, 1));
+    next.command(Command::Crash { node: NodeId(1) });
+    next.run(&format!("{delete} Undo"));
+    assert_eq!(
+        (next.earlier_runs().len(), next.session().run().commands.len()),
+        (1, 1),
+        "the key does the same"
+    );
     next.run(&format!("{delete} reload"));
-    assert_eq!((next.earlier_runs().len(), keep::run_keys().len()), (0, 0));
+    assert_eq!(
+        (next.earlier_runs().len(), keep::run_keys().len()),
+        (0, 1),
+        "only the run on the stage is left"
+    );
 }
 
 #[test]

@@ -88,3 +88,16 @@ fn next_step_follows_a_write_to_its_end_and_then_says_that_nothing_follows() {
     lab.run("#offer-fault");
     assert_eq!(lab.text("next-step"), "Next step");
 }
+
+#[test]
+fn next_step_does_not_end_before_the_last_command() {
+    let mut lab = Lab::led("five");
+    lab.run("2 c Home");
+    for _ in 0..10 {
+        lab.run("#next-step");
+    }
+    assert_eq!(
+        (lab.text("next-step").as_str(), lab.session().history().moment().given),
+        ("No more steps", 1)
+    );
+}

@@ -173,6 +173,8 @@ fn undo_brings_an_attempt_back_after_the_task_is_started_again() {
     assert_eq!((lab.notice(), stage(lab.session())), ("Undone: start again.", attempt));
     lab.run("#task-undo");
     assert_eq!((lab.notice(), lab.session().task().unwrap().actions.len()), ("Undone: crash n2.", 1));
+    lab.run("#task-redo");
+    assert_eq!((lab.notice(), lab.session().task().unwrap().actions.len()), ("Redone: crash n2.", 2));
 }
 
 #[test]

@@ -8,7 +8,7 @@
 //! - `data-used`: how many actions the user has needed;
 //! - `data-left`: how many are left, if there is a limit.
 //!
-//! Its buttons are `#task-hint`, `#task-undo`, `#task-again`, `#task-watch`, `#task-hand-in`, `#task-next` and `#task-close`.
+//! Its buttons are `#task-hint`, `#task-undo`, `#task-redo`, `#task-again`, `#task-watch`, `#task-hand-in`, `#task-next` and `#task-close`.
 
 use recraft_explain::words::lists::{all_of, duration};
 use recraft_i18n::punctuation::{signs, two_sentences};
@@ -220,6 +220,11 @@ fn ways(card: &TaskCard, around: &Around<'_>) -> Ways {
     let why_not = if card.can_undo { None } else { Some(t!("There is nothing to undo.")) };
     let mut small =
         vec![unless(moves::small("task-undo", t!("Undo")), why_not, Action::Travel(Travel::Undo), on)];
+    // On a phone, the row has no room for a button that cannot work.
+    if card.can_redo {
+        let redo = icon_button(Icon::Redo, t!("Redo"), t!("Redo (Ctrl+Shift+Z)"));
+        small.push(redo.id("task-redo").on_click(act(on, Action::Travel(Travel::Redo))));
+    }
     if !is_done && !card.hints.is_empty() {
         small.push(
             moves::small("task-hint", t!("Hint")).once().on_click(act(on, Action::Task(TaskStep::Hint))),

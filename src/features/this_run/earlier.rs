@@ -3,6 +3,7 @@
 use recraft_explain::words::lists::duration;
 use recraft_i18n::punctuation::signs;
 use recraft_i18n::{t, tn};
+use recraft_session::{Action, Travel};
 use yew::prelude::*;
 
 use crate::activity::{Activities, Kept};
@@ -13,7 +14,7 @@ use crate::page::Page;
 use crate::ui::element::{Element, button, div, span};
 use crate::ui::icon::Icon;
 use crate::ui::notice::REVERSAL;
-use crate::ui::press::{icon_button, press};
+use crate::ui::press::{act, icon_button, press};
 
 const DAY_MS: u64 = 86_400_000;
 
@@ -81,10 +82,18 @@ pub fn delete(number: u32, page: &mut Page) {
     page.places.focus(REVERSAL);
 }
 
+/// Brings the latest deleted run back. The notice stays while there is another one.
 pub fn restore(page: &mut Page) {
     page.activities.restore_deleted_run();
-    page.notice = None;
-    page.places.focus("earlier-section");
+    if !page.activities.has_deleted_run() {
+        page.notice = None;
+        page.places.focus("earlier-section");
+    }
+}
+
+/// Whether Undo means a deleted run, and not the run on the stage.
+pub fn offers_undo(page: &Page) -> bool {
+    page.notice.as_deref() == Some(run_is_deleted())
 }
 
 fn runs_are_kept() -> &'static str {
@@ -98,7 +107,12 @@ fn run_is_deleted() -> &'static str {
 /// The button of a notice, if the notice is about earlier runs.
 pub fn button_of_notice(text: &str, page: &Page) -> Option<Element> {
     if text == run_is_deleted() {
-        Some(button("button").id(REVERSAL).on_click(press(&page.on, Msg::RestoreRun)).child(t!("Undo")))
+        Some(
+            button("button")
+                .id(REVERSAL)
+                .on_click(act(&page.on, Action::Travel(Travel::Undo)))
+                .child(t!("Undo")),
+        )
     } else if text == runs_are_kept() {
         way_to_kept_runs(button("button"), page)
     } else {

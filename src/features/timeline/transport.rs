@@ -226,7 +226,7 @@ fn next_step(props: &Props) -> Html {
 }
 
 fn nothing_follows() -> &'static str {
-    t!("Nothing new happens in the next ten seconds unless you change something.")
+    t!("There is no new step in the next ten seconds unless you change something.")
 }
 
 fn previous_step(props: &Props) -> Element {

@@ -319,7 +319,13 @@ impl WhatIf {
         let from = self.watched(page).map_or(page.activities.now().number, |watched| watched.from);
         let title = t!("A run of the experiment");
         let at_us = at.at_us.saturating_sub(BEFORE_US);
+        let is_made_from_stage = self.source.is_some() && page.activities.stage_is_private(&page.session);
+        // The text of an outage has the observed times, wherever the user opens it again.
+        let is_private = self.of_log.is_some() || played.form.design.real.is_some() || is_made_from_stage;
         page.open(Opening::Example { title, run: Box::new(run), at_us, selection: None });
+        if is_private {
+            page.activities.make_private();
+        }
         page.places.open(None);
         page.places.focus("play");
         self.watched = Some(Watched { from, visit: page.activities.now().number, words, is_away: true });

@@ -60,7 +60,7 @@ impl History {
         self.look_ahead(&self.cursor, end_us, &|_, cursor| cursor.fresh().any(looked_for))
     }
 
-    /// Where the entries and requests in progress come to their end: the next moment at which a leader commits or a client gets its
+    /// Follows the commands of a run to their end: the next moment at which one is given, a leader commits or a client gets its
     /// answer, or else the last one at which a follower learns of a commit. `None` if nothing of this is to come.
     #[must_use]
     pub fn next_completion(&self) -> Option<Moment> {
@@ -70,11 +70,12 @@ impl History {
         };
         let end_us = self.moment().at_us.saturating_add(AHEAD_US);
         let last_applied = Cell::new(None);
-        let next = self.look_ahead(&self.cursor, end_us, &|_, cursor| {
+        let next = self.look_ahead(&self.cursor, end_us, &|step, cursor| {
             if cursor.fresh().any(is_applied) {
                 last_applied.set(Some(cursor.moment()));
             }
-            cursor.fresh().any(|event| MarkKinds::COMMITS.has(event) || is_answer(event))
+            step == Step::Command
+                || cursor.fresh().any(|event| MarkKinds::COMMITS.has(event) || is_answer(event))
         });
         next.or(last_applied.get())
     }

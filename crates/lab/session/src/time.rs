@@ -277,7 +277,7 @@ impl Session {
         if is_last { Some(ahead.moment()) } else { None }
     }
 
-    /// Whether Next step has come to its end: nothing more happens unless the user changes something.
+    /// Whether Next step has come to its end: no step follows unless the user changes something.
     pub fn is_at_last_step(&self) -> bool {
         self.last_step == Some(self.history.moment())
     }

@@ -28,6 +28,8 @@ pub struct InputContext {
     pub needs_choice: bool,
     pub cover: Option<Cover>,
     pub is_presenting: bool,
+    /// Whether a notice says that an earlier run is deleted.
+    pub has_deleted_run: bool,
     /// Whether a button of the presenter's bar has the keyboard focus.
     pub is_bar_focused: bool,
     /// The shown step, if the stage has a slide on which nothing has happened.
@@ -170,6 +172,7 @@ impl InputContext {
             needs_choice: session.needs_choice(),
             cover: None,
             is_presenting: false,
+            has_deleted_run: false,
             is_bar_focused: false,
             slide: None,
             has_history: false,

@@ -139,6 +139,8 @@ pub enum Effect {
         onward: bool,
     },
     PressInBar,
+    /// Bring back the earlier run that was deleted last.
+    RestoreRun,
 }
 
 impl Effect {

@@ -1,7 +1,7 @@
 //! Takes a press through what lies in front of the stage, and then to the table of states.
 
 use super::{Cover, Effect, InputContext, Intent, Source, lecture, table};
-use crate::MoveStep;
+use crate::{MoveStep, Travel};
 
 /// People need about this long to notice a change and hold back their finger. They cannot read a caption in this time.
 pub const REACTION_MS: f64 = 500.0;
@@ -28,6 +28,7 @@ pub fn resolve(intent: Intent, source: Source, context: &InputContext) -> Effect
         Intent::Back => table::back(source, context),
         Intent::Play => table::play(source, context),
         Intent::Step => table::step(source, context),
+        Intent::Seek(Travel::Undo) if context.has_deleted_run => Effect::RestoreRun,
         Intent::Seek(travel) => table::seek(travel, source, context),
         Intent::Choose(index) => table::choose(index, context),
         Intent::Skip => table::skip(context),

@@ -38,6 +38,7 @@ pub struct TaskCard {
     pub counts_as_solved: bool,
     pub shows_replay: bool,
     pub can_undo: bool,
+    pub can_redo: bool,
     /// Whether the moment is before the start of the task.
     pub is_early: bool,
 }
@@ -93,6 +94,7 @@ impl Session {
                 .collect(),
             actions_max: task.actions_max,
             can_undo: self.undoable().is_some(),
+            can_redo: self.redoable().is_some(),
             time: task
                 .lasts_us_max
                 .map(|limit_us| (now.at_us.saturating_sub(begins.at_us).min(limit_us), limit_us)),
