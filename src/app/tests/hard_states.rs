@@ -2,6 +2,7 @@
 
 mod causes;
 mod differences;
+mod effects;
 mod quorums;
 
 use recraft_explain::words::downtime::total;
@@ -174,7 +175,10 @@ fn the_lane_of_the_downtime_names_its_keys_and_leads_to_its_cause() {
     let labels: Vec<&str> = row.bars[2..].iter().map(|bar| &*bar.labels[0]).collect();
     assert_eq!(labels, ["keys before m · 220 ms", "keys before m · 39 ms", "all keys · 263 ms"]);
     lab.run("#lane-downtime #downtime-2");
-    assert_eq!(lab.text("why-question"), "Why does the downtime from 360 ms last 220 ms?");
+    assert_eq!(
+        lab.text("why-question"),
+        "Why does the downtime of keys before m last 220 ms, starting at 360 ms?"
+    );
     assert!(lab.text("why-cause-0").starts_with("n1, the leader, is paused."));
 }
 

@@ -6,14 +6,17 @@ use std::ops::Range;
 
 use recraft_explain::claims::Claim;
 use recraft_explain::diagnosis::Fault;
-use recraft_explain::why::{Answer, Cause, Finding, Question, Verdict};
+use recraft_explain::why::{Answer, Finding, Question, Verdict};
+use recraft_explain::words::causes::together;
+use recraft_explain::words::keys::keys;
 use recraft_explain::words::lists::duration;
 use recraft_history::edit::{Edit, Pin};
 use recraft_i18n::{NodeNames, t};
 use recraft_lesson::BeatText;
+use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::machine::Operation;
 use recraft_protocol::types::{ClusterId, NodeId};
-use recraft_session::aids::{FaultKind, Subject, Why, can_be_mapped, second_fault};
+use recraft_session::aids::{Bar, CheckedCause, FaultKind, Subject, Why, can_be_mapped, second_fault};
 use recraft_session::{Action, LessonStep, PinAction, Selection, Session};
 use recraft_sim::client::FIRST_LOAD_CLIENT;
 use recraft_sim::command::Command;
@@ -56,12 +59,16 @@ pub fn why(page: &Page) -> Option<Element> {
     let has_method =
         request.is_some_and(|pin| pin.command.changes_members()) && !changes_method_later(session);
     let is_pre_vote = matches!(why.question(), Question::Step { step: StepName::RefusedPreVote, .. });
-    let question = question(why.question(), answer, request, session)?;
+    let question = match why.bar() {
+        Some(bar) => downtime_question(bar, answer, session.names())?,
+        None => question(why.question(), answer, request, session)?,
+    };
     Some(
         frame.child(heading.child(question)).child(
             fragment()
-                .child(causes(why.question(), answer, page))
-                .child(lines(why.question(), answer, page))
+                .child(causes(why, page))
+                .child(lines(why, answer, page))
+                .child(why.bar().and_then(|bar| part_of_downtime(bar, answer)))
                 .child(why.downtime.as_ref().map(|words| p("small").id("why-downtime").child(words)))
                 .child(has_method.then(|| other_settings(&[Alternative::Joint, Alternative::ReCraft], page)))
                 .child(is_pre_vote.then(|| other_settings(&[Alternative::PreVote], page))),
@@ -199,14 +206,6 @@ fn question(
         Question::CatchUp { node, .. } => {
             return Some(t!("How far does {node} catch up by {end}?", node = names.of(node), end));
         }
-        Question::Downtime { .. } if matches!(answer.verdict, Verdict::Took { .. }) => {
-            return Some(t!(
-                "Why does the downtime from {at} last {time}?",
-                at = duration(answer.lines.first()?.at_us),
-                time = answer.verdict_words(names)
-            ));
-        }
-        Question::Downtime { .. } => return Some(t!("Why has this downtime not ended by {end}?", end)),
         _ => {}
     }
     let request = request.map(request_name);
@@ -241,6 +240,34 @@ fn question(
     })
 }
 
+fn downtime_question(bar: &Bar, answer: &Answer, names: &NodeNames) -> Option<String> {
+    let at = duration(answer.lines.first()?.at_us);
+    let time = answer.verdict_words(names);
+    let end = duration(answer.end_us);
+    let has_all_keys = bar.followed == KeyRanges::everything();
+    let keys = keys(&bar.followed);
+    Some(match (answer.verdict.is_open(), has_all_keys) {
+        (false, true) => t!("Why does the downtime from {at} last {time}?", at, time),
+        (false, false) => {
+            t!("Why does the downtime of {keys} last {time}, starting at {at}?", keys, time, at)
+        }
+        (true, true) => t!("Why has this downtime not ended by {end}?", end),
+        (true, false) => t!("Why has the downtime of {keys} not ended by {end}?", keys, end),
+    })
+}
+
+/// Says why the answer covers more time than its bar, if it does.
+fn part_of_downtime(bar: &Bar, answer: &Answer) -> Option<Element> {
+    if bar.time.start <= answer.lines.first()?.at_us && bar.time.end >= answer.end_us {
+        return None;
+    }
+    Some(p("small").id("why-bar").child(t!(
+        "The bar at {at} shows only {time} of this, because a new bar begins when other keys stop or resume.",
+        at = duration(bar.time.start),
+        time = duration(bar.time.end - bar.time.start)
+    )))
+}
+
 fn step_question(cluster: ClusterId, step: StepName, at_us: u64, names: &NodeNames) -> String {
     let at = duration(at_us);
     match step {
@@ -253,34 +280,35 @@ fn step_question(cluster: ClusterId, step: StepName, at_us: u64, names: &NodeNam
     }
 }
 
-fn causes(question: &Question, answer: &Answer, page: &Page) -> Option<Element> {
-    answer.causes.first()?;
-    let item = |(index, (at_us, cause)): (usize, &(u64, Cause))| {
+fn causes(why: &Why, page: &Page) -> Option<Element> {
+    why.causes.first()?;
+    let item = |(index, CheckedCause { at_us, causes }): (usize, &CheckedCause)| {
         let go = button("why-line")
             .id(format!("why-cause-{index}"))
             .title(t!("Go to this moment"))
             .on_click(press(&page.on, Msg::Lanes(LanesMsg::GoTo(*at_us))));
         // The time is when the cause began to matter, which is not always that of the fault. Only an election needs it: a node that
         // is down here can vote in the lines below.
-        let go = match question {
+        let go = match why.question() {
             Question::Crown { .. } => go.child(el("time").child(duration(*at_us))).child(" "),
             _ => go,
         };
-        let words = span("grow").child(cause.words(page.session.names()));
+        let words = span("grow").child(together(causes, page.session.names()));
         el("li").child(go.child(words).child(Icon::Following.draw()))
     };
-    let more = answer.causes.len().saturating_sub(CAUSES_MAX);
+    let more = why.causes.len().saturating_sub(CAUSES_MAX);
     Some(
         el("ul")
             .class("why-causes")
             .label(t!("Causes"))
-            .children(answer.causes.iter().enumerate().take(CAUSES_MAX).map(item))
+            .children(why.causes.iter().enumerate().take(CAUSES_MAX).map(item))
             .child((more > 0).then(|| el("li").class("dim small").child(t!("and {more} more", more)))),
     )
 }
 
 /// The lines of a request say how long they last. The others say when they happen.
-fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
+fn lines(why: &Why, answer: &Answer, page: &Page) -> Element {
+    let question = why.question();
     let count = answer.lines.len();
     let half = LINES_MAX / 2;
     let folded = if count > LINES_MAX + 1 { half..count - half } else { 0..0 };
@@ -322,8 +350,8 @@ fn lines(question: &Question, answer: &Answer, page: &Page) -> Element {
     };
     // The account of a step can have the same sentence as one of its causes.
     let names = page.session.names();
-    let told: Vec<String> =
-        answer.causes.iter().take(CAUSES_MAX).map(|(_, cause)| cause.words(names)).collect();
+    let shown = why.causes.iter().take(CAUSES_MAX).flat_map(|item| &item.causes);
+    let told: Vec<String> = shown.map(|cause| cause.words(names)).collect();
     let is_drawn = |index: &usize| {
         let is_told = matches!(question, Question::Step { .. })
             && told.contains(&answer.lines[*index].finding.words(names));

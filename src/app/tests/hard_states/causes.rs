@@ -9,7 +9,7 @@ use crate::app::tests::lab::Lab;
 use crate::msg::{LaneItem, Msg};
 
 impl Lab {
-    fn causes(&self) -> Vec<String> {
+    pub(super) fn causes(&self) -> Vec<String> {
         let ids = (0..).map(|index| format!("why-cause-{index}"));
         ids.take_while(|id| self.has(id)).map(|id| self.text(&id)).collect()
     }
@@ -145,7 +145,11 @@ fn a_slow_link_that_deposes_a_leader_is_a_cause_of_the_next_election() {
     let mut lab = Lab::at_ms(&with_seed(THREE, 16, rest), 2_200);
     let election = lab.picture().steps().filter(|bar| bar.labels[0] == "Election").nth(1).unwrap().clone();
     lab.open_item(LaneItem::Step(election));
-    assert!(lab.causes()[0].contains(" ms A message from n1 to n2 takes 2"), "{:?}", lab.causes());
+    assert!(
+        lab.causes()[0].contains(" ms Messages on the link n1 ↔ n2 take 200–220 ms."),
+        "{:?}",
+        lab.causes()
+    );
 }
 
 #[test]
@@ -162,11 +166,7 @@ fn a_slow_link_is_a_cause_only_if_it_has_let_a_timer_run_out() {
         let mut lab = Lab::at_ms(&with_seed(THREE, seed, rest), 1_500);
         let downtimes = lab.session().lanes().now().tracks.downtimes(&(400_000..1_500_000));
         lab.open_item(LaneItem::Downtime(downtimes[0].time.start));
-        assert!(
-            !lab.causes().is_empty() && !lab.causes().concat().contains("n1 to n3"),
-            "{:?}",
-            lab.causes()
-        );
+        assert!(!lab.causes().is_empty() && !lab.causes().concat().contains("n3 take"), "{:?}", lab.causes());
     }
 }
 
@@ -206,7 +206,8 @@ fn disks_that_are_lost_one_after_the_other_are_one_cause() {
     let mut lab = Lab::at_ms(&with_seed(THREE, 175, rest), 1_500);
     lab.open_item(LaneItem::Downtime(700_000));
     let disks: Vec<String> = lab.causes().into_iter().filter(|cause| cause.contains("disks")).collect();
-    assert_eq!(disks, ["The disks of n1, n2 and n3 have lost entries."]);
+    // The third disk no longer changes the downtime.
+    assert_eq!(disks, ["The disks of n1 and n2 have lost entries."]);
 }
 
 #[test]

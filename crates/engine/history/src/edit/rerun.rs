@@ -94,10 +94,14 @@ impl Rerun {
         Some(Played::Event(node))
     }
 
+    /// Gives a command that the run does not have. If it fails, nothing changes.
+    pub fn give(&mut self, command: Command) {
+        _ = self.replay.world.command(command);
+    }
+
     /// Stops the clients that read and write all the time, because a run with them never comes to rest.
     pub fn stop_load(&mut self) {
         let load = self.world().load();
-        // Only a load with too many clients can fail.
-        _ = self.replay.world.command(Command::Load { clients: 0, pause_us: load.pause_us });
+        self.give(Command::Load { clients: 0, pause_us: load.pause_us });
     }
 }

@@ -11,7 +11,7 @@ use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::steps::{Phase, Reconfiguration};
 use recraft_sim::world::World;
 
-use super::cause::{self, Cause, Causes};
+use super::cause::{self, Cause, Causes, suspects};
 use super::phases::Phases;
 use super::{Observer, TimedFinding, Verdict};
 
@@ -169,7 +169,7 @@ impl Observer for Course {
             return Some(Verdict::Took { us: world.now_us() - self.began_us });
         };
         self.phases.look(cluster, world);
-        self.phases.look_at_loss(events, world, causes);
+        causes.suspect(world.now_us(), suspects::of_clusters(&self.clusters(world), events, world));
         causes.note_recovery(cluster, events, world);
         causes.note(world.now_us(), self.causes(world));
         None

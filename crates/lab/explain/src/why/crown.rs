@@ -15,7 +15,7 @@ use recraft_sim::steps::Phase;
 use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::world::World;
 
-use super::cause::{self, Causes};
+use super::cause::{self, Causes, suspects};
 use super::{Finding, Observer, TimedFinding, Trigger, Verdict};
 use crate::claims::Claim;
 
@@ -77,6 +77,7 @@ impl Election {
             return;
         }
         causes.note_recovery(cluster, events, world);
+        causes.suspect(world.now_us(), suspects::of_clusters(&[cluster], events, world));
         causes.note(world.now_us(), cause::of_cluster(cluster, world));
     }
 

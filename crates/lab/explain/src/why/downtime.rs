@@ -6,7 +6,7 @@ use recraft_sim::event::What;
 use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
-use super::cause::{self, Causes};
+use super::cause::{self, Causes, suspects};
 use super::phases::Phases;
 use super::{Observer, TimedFinding, Verdict};
 
@@ -28,6 +28,10 @@ impl Observer for UnwritableKey {
         let owners = || world.lineage().live().filter(|record| record.ranges.contains(&self.key));
         if world.now_us() >= self.time.end && owners().any(|record| world.takes_writes(record.cluster)) {
             self.phases.end(world);
+            if world.now_us() > self.time.start {
+                // What has held only between two repairs of this moment is no cause.
+                causes.note(world.now_us(), Vec::new());
+            }
             return Some(Verdict::Took { us: world.now_us() - self.time.start });
         }
         // In a merge, the old cluster comes first. The new one cannot begin without it.
@@ -38,7 +42,7 @@ impl Observer for UnwritableKey {
             causes.note_recovery(cluster, &present.map(|event| &event.what).collect::<Vec<_>>(), world);
         }
         self.phases.look(cluster, world);
-        self.phases.look_at_loss(events, world, causes);
+        causes.suspect(world.now_us(), suspects::of_clusters(&[cluster], events, world));
         causes.note_recovery(cluster, events, world);
         let mut present = cause::of_cluster(cluster, world);
         // These two phases have their own causes, and can last long without any other fault.

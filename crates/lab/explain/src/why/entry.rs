@@ -11,7 +11,7 @@ use recraft_sim::event::What;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
 
-use super::cause::{self, Cause, Causes};
+use super::cause::{self, Cause, Causes, suspects};
 use super::{Finding, Observer, TimedFinding, Verdict, lacks_quorum, lacks_quorum_for};
 use crate::claims::Claim;
 use crate::node_log::NodeLog;
@@ -239,6 +239,9 @@ impl Observer for Life {
         if !events.is_empty() {
             self.look(world);
             causes.note(world.now_us(), self.causes(world));
+            if self.entry.is_some() && self.committed_us.is_none() && !self.is_overwritten {
+                causes.suspect(world.now_us(), suspects::of_clusters(&[self.cluster], events, world));
+            }
         }
         let is_final = self.committed_us.is_some() && !self.may_be_lost;
         let is_gone = self.is_overwritten && self.holders.is_empty();

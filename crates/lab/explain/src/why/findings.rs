@@ -260,6 +260,12 @@ pub enum Verdict {
 }
 
 impl Verdict {
+    /// Whether the subject is still held up at the end of the answer.
+    #[must_use]
+    pub const fn is_open(&self) -> bool {
+        matches!(self, Self::Unfinished | Self::Unwritable | Self::Uncommitted { .. })
+    }
+
     /// The entry that it is about. In another run, the same index and term can have another content.
     #[must_use]
     pub const fn entry(&self) -> Option<&Arc<Entry>> {

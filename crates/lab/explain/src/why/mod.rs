@@ -24,8 +24,8 @@ use recraft_sim::steps::phase::followers;
 use recraft_sim::tracks::StepName;
 use recraft_sim::world::World;
 
-pub use cause::Cause;
 use cause::Causes;
+pub use cause::{Cause, Links};
 pub use findings::{Finding, Recovery, Trigger, Verdict, Wait};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,6 +52,8 @@ pub struct Answer {
     pub verdict: Verdict,
     /// The most important first, each with the time at which it first held. Empty if nothing has held the subject up.
     pub causes: Vec<(u64, Cause)>,
+    /// What can also have held it up, such as a slow link. Each is a fact, but a cause only if a replay without it is faster.
+    pub suspects: Vec<(u64, Cause)>,
     /// In order of time. For a request or a downtime, each line lasts until the next one, and the last one until `end_us`.
     pub lines: Vec<TimedFinding>,
     /// How far the inquiry has followed the run.
@@ -136,7 +138,10 @@ impl Inquiry {
     }
 
     fn answer(&self, verdict: Verdict, world: &World) -> Answer {
-        Answer { verdict, causes: self.causes.list(), lines: self.observer.lines(), end_us: world.now_us() }
+        let causes = self.causes.list();
+        let mut suspects = self.causes.suspects.clone();
+        suspects.retain(|(_, suspect)| !causes.iter().any(|(_, cause)| cause.covers(suspect)));
+        Answer { verdict, causes, suspects, lines: self.observer.lines(), end_us: world.now_us() }
     }
 }
 

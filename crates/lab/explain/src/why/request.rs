@@ -14,7 +14,7 @@ use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight, FlightId, Loss};
 use recraft_sim::steps::phase::followers;
 use recraft_sim::world::World;
 
-use super::cause::{self, Cause, Causes};
+use super::cause::{self, Cause, Causes, suspects};
 use super::{Finding, Observer, TimedFinding, Verdict, Wait, lacks_quorum, lacks_quorum_for};
 
 pub(super) struct Attempts {
@@ -72,7 +72,7 @@ impl Attempts {
                 attempt.flights.retain(|own| *own != flight);
                 attempt.lost.push(flight);
                 if was_last_copy || (attempt.has_responded && to == ends[0]) {
-                    let (wait, cause) = self.loss(why, attempt.node, world);
+                    let (wait, cause) = loss(why, attempt.node, world);
                     attempt.failure = Some(wait);
                     if let Some(cause) = cause {
                         causes.add(world.now_us(), cause);
@@ -106,22 +106,6 @@ impl Attempts {
             _ => {}
         }
         self.attempt = Some(attempt);
-    }
-
-    /// What a lost message between the client and a node means.
-    fn loss(&self, why: Loss, node: NodeId, world: &World) -> (Wait, Option<Cause>) {
-        let client = self.client;
-        match why {
-            // A paused node also loses messages, when too many wait for it.
-            Loss::ReceiverDown if world.server(node).is_some_and(|server| !server.is_up()) => {
-                (Wait::Down, Some(Cause::Down(NodeSet::from_iter([node]))))
-            }
-            Loss::Cut => (Wait::CutOff, None),
-            Loss::Chance => {
-                (Wait::Lost, cause::loss_between(Endpoint::Client(client), Endpoint::Node(node), world))
-            }
-            Loss::Dropped | Loss::ReceiverDown => (Wait::Lost, None),
-        }
     }
 
     /// Notes whether the request has arrived: one of its messages is gone, and was not lost.
@@ -256,12 +240,11 @@ impl Attempts {
 
     /// What holds up the node that has the request, and the cluster that has its key.
     fn causes(&self, world: &World) -> Vec<Cause> {
-        let Some(Part { node, wait, at_us }) = self.parts.last().copied() else { return Vec::new() };
+        let Some(Part { node, wait, .. }) = self.parts.last().copied() else { return Vec::new() };
         let client = self.client;
         let mut causes = Vec::new();
-        let is_late = world.now_us() - at_us > 4 * world.network().latency.max_us;
         if matches!(wait, Wait::Arrival | Wait::Response) {
-            return if is_late { cause::of_slow_network(world) } else { causes };
+            return causes;
         }
         let leader = running(node, world).filter(|node| node.is_leader());
         let of_leader = leader.map_or_default(|leader| cause::of_leader(leader, world));
@@ -274,7 +257,7 @@ impl Attempts {
             if world.is_held() {
                 causes.push(Cause::Held);
             }
-            return if is_late && causes.is_empty() { cause::of_slow_network(world) } else { causes };
+            return causes;
         }
         if let Some(owner) = self.owner(world) {
             causes = cause::of_cluster(owner, world);
@@ -295,6 +278,18 @@ impl Attempts {
         }
         causes.extend(world.leader_out_of_reach(client).map(|node| Cause::ClientCutOff { client, node }));
         causes
+    }
+}
+
+/// What a lost message between a client and a node means.
+fn loss(why: Loss, node: NodeId, world: &World) -> (Wait, Option<Cause>) {
+    match why {
+        // A paused node also loses messages, when too many wait for it.
+        Loss::ReceiverDown if cause::is_down(node, world) => {
+            (Wait::Down, Some(Cause::Down(NodeSet::from_iter([node]))))
+        }
+        Loss::Cut => (Wait::CutOff, None),
+        Loss::Chance | Loss::Dropped | Loss::ReceiverDown => (Wait::Lost, None),
     }
 }
 
@@ -377,6 +372,10 @@ impl Observer for Attempts {
             }
         }
         causes.note(world.now_us(), present);
+        causes.suspect(world.now_us(), suspects::of_clusters(self.owner(world).as_slice(), events, world));
+        if let Some(attempt) = &self.attempt {
+            causes.suspect(world.now_us(), suspects::of_client(self.client, attempt.node, events, world));
+        }
         None
     }
 

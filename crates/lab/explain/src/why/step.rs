@@ -6,7 +6,7 @@ use recraft_sim::steps::{News, StepKind};
 use recraft_sim::tracks::StepName;
 use recraft_sim::world::World;
 
-use super::cause::{self, Causes};
+use super::cause::{self, Causes, suspects};
 use super::{Finding, Observer, TimedFinding, Verdict};
 use crate::account::Account;
 use crate::claims::Claim;
@@ -39,6 +39,7 @@ impl State {
 impl Observer for State {
     fn observe(&mut self, _: &[&What], world: &World, causes: &mut Causes) -> Option<Verdict> {
         causes.note(world.now_us(), cause::of_cluster(self.cluster, world));
+        causes.suspect(world.now_us(), suspects::of_clusters(&[self.cluster], &[], world));
         Some(Verdict::Described)
     }
 

@@ -109,6 +109,6 @@ fn range(delay: Delay) -> String {
     }
 }
 
-fn percent(ppm: u32) -> String {
+pub(super) fn percent(ppm: u32) -> String {
     if ppm.is_multiple_of(10_000) { (ppm / 10_000).to_string() } else { decimal(ppm.into(), 4, 2) }
 }

@@ -1,16 +1,21 @@
 //! The sentence for each cause. Where the headline has one for the same fact, it is that sentence.
 
+use recraft_i18n::punctuation::paragraph;
 use recraft_i18n::{NodeNames, t, tn};
 use recraft_protocol::io::Refusal;
+use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{NodeId, NodeSet};
+use recraft_sim::world::TOTAL_LOSS_PPM;
 
-use super::advice::{self, every_one};
+use super::advice::{self, every_one, percent};
 use super::claims::stepped_down;
-use super::lists::{all_of, duration, sentence};
+use super::environment::{link, span};
+use super::lists::{all_of, sentence};
 use super::refusals::{abort_reason, refusal};
+use super::rulebook::plain_text;
 use crate::claims::{Claim, Topic};
 use crate::diagnosis::Fault;
-use crate::why::Cause;
+use crate::why::{Cause, Links};
 
 /// At most this many cut links are named. A link that is cut in both directions counts once.
 const LINKS_NAMED: usize = 6;
@@ -36,12 +41,7 @@ impl Cause {
                 ),
             },
             Self::CutLinks(links) => cut_links(links, names),
-            Self::SlowLink { from, to, us } => t!(
-                "A message from {from} to {to} takes {time}.",
-                from = names.of(from),
-                to = names.of(to),
-                time = duration(*us)
-            ),
+            Self::Latency { links, latency } => slow_links(links, *latency, names),
             Self::SlowDisks(nodes) => {
                 tn!(
                     nodes.len(),
@@ -51,8 +51,27 @@ impl Cause {
                 )
             }
             Self::LostData(nodes) => Claim::DiskLoss { nodes: nodes.clone() }.words(names),
-            Self::Loss { ppm } => advice::cause(Fault::Loss { ppm: *ppm }, names),
-            Self::OwnLinks => advice::cause(Fault::Environment, names),
+            Self::Loss { links, ppm } => lossy_links(links, *ppm, names),
+            Self::Timing(timing) => advice::cause(Fault::Timing(*timing), names),
+            Self::Clock { node, second_us } => t!(
+                "The clock of {node} needs {time} to count one second.",
+                node = names.of(node),
+                time = span(Delay::exactly(*second_us))
+            ),
+            Self::ElectionTimeout { node, timeout } => {
+                t!("The election timeout of {node} is {time}.", node = names.of(node), time = span(*timeout))
+            }
+            Self::ClientTimeout { us } => {
+                t!("Without a response, a client tries again after {time}.", time = span(Delay::exactly(*us)))
+            }
+            Self::LineOff(line) => {
+                t!(
+                    "Line {number} is switched off: “{line}”",
+                    number = line.number(),
+                    line = plain_text(*line)
+                )
+            }
+            Self::EditedRules => advice::cause(Fault::Rules, names),
             Self::Held => advice::cause(Fault::Held, names),
             Self::ManagerDown => advice::cause(Fault::ManagerDown, names),
             Self::Stopped => {
@@ -96,6 +115,45 @@ impl Cause {
             ),
             Self::NoLeader { cluster, is_first: true } => t!("{cluster} has not had a leader yet.", cluster),
             Self::NoLeader { cluster, is_first: false } => t!("{cluster} has no leader.", cluster),
+        }
+    }
+}
+
+/// The sentences for causes that hide each other, or for a single one.
+#[must_use]
+pub fn together(causes: &[Cause], names: &NodeNames) -> String {
+    let mut sentences: Vec<String> = causes.iter().map(|cause| cause.words(names)).collect();
+    if causes.len() > 1 {
+        sentences.push(t!("Removing only one of these changes little.").into());
+    }
+    paragraph(&sentences)
+}
+
+fn slow_links(links: &Links, latency: Delay, names: &NodeNames) -> String {
+    let time = span(latency);
+    match links {
+        Links::All => advice::cause(Fault::Latency(latency), names),
+        Links::BetweenRegions => t!("Messages between regions take {time}.", time),
+        Links::Between { from, to, both } => {
+            t!("Messages on the link {link} take {time}.", link = link(from, to, *both, names), time)
+        }
+    }
+}
+
+fn lossy_links(links: &Links, ppm: u32, names: &NodeNames) -> String {
+    let percent = percent(ppm);
+    match links {
+        Links::All => advice::cause(Fault::Loss { ppm }, names),
+        Links::BetweenRegions => t!("The links between regions lose {percent} % of all messages.", percent),
+        Links::Between { from, to, both } if ppm >= TOTAL_LOSS_PPM => {
+            t!("The link {link} loses all messages.", link = link(from, to, *both, names))
+        }
+        Links::Between { from, to, both } => {
+            t!(
+                "The link {link} loses {percent} % of all messages.",
+                link = link(from, to, *both, names),
+                percent
+            )
         }
     }
 }

@@ -32,6 +32,11 @@ pub fn site(site: &Site, names: &NodeNames) -> String {
     }
 }
 
+/// Such as "n1 → n2", or "east ↔ west" for `both` directions.
+pub(super) fn link(from: &Site, to: &Site, both: bool, names: &NodeNames) -> String {
+    format!("{} {} {}", site(from, names), if both { '↔' } else { '→' }, site(to, names))
+}
+
 /// How a link differs from the others.
 #[must_use]
 pub fn link_words(setup: LinkSetup) -> String {
@@ -57,8 +62,7 @@ pub(super) fn change_words(change: &Change, names: &NodeNames) -> String {
             t!("put nodes into regions: {regions}", regions = all_of(each))
         }
         Change::Link { from, to, both, setup } => {
-            let link = format!("{} {} {}", site(from, names), if *both { '↔' } else { '→' }, site(to, names));
-            t!("set the link {link}: {how}", link, how = link_words(*setup))
+            t!("set the link {link}: {how}", link = link(from, to, *both, names), how = link_words(*setup))
         }
         Change::BetweenRegions { setup } => {
             t!("set the links between regions: {how}", how = link_words(*setup))

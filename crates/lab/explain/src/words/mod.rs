@@ -12,7 +12,7 @@
 
 mod advice;
 pub mod catch_up;
-mod causes;
+pub mod causes;
 pub mod checks;
 mod claims;
 pub mod downtime;

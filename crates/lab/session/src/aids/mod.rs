@@ -3,14 +3,18 @@
 //! Their replays run in small pieces between the frames. Random faults and the diagnosis of a stuck cluster run at once, with a limit
 //! on their work. All results belong to one version of the run, and disappear with its next change.
 
+mod causes;
+mod effects;
 mod map;
+mod probe;
 pub(crate) mod storm;
 mod subject;
 mod why;
 
+pub use causes::CheckedCause;
 pub use map::{FaultKind, MapChoice, can_be_mapped, has_map, second_fault};
 pub use subject::Subject;
-pub use why::{Judgement, Variant, Why};
+pub use why::{Bar, Judgement, Variant, Why};
 
 use recraft_history::BranchId;
 use recraft_history::edit::Edit;

@@ -1,7 +1,10 @@
 //! Finds the question that belongs to the item of a card.
 
+use std::cmp::Reverse;
+
 use recraft_explain::why::Question;
 use recraft_history::edit::{Editor, Pin, PinId, Rerun};
+use recraft_protocol::keys::KeyRanges;
 use recraft_protocol::log::Payload;
 use recraft_protocol::observation::Observation;
 use recraft_protocol::types::{ClusterId, Index, LogId, NodeId};
@@ -14,7 +17,8 @@ use recraft_sim::tracks::{Bid, Request, Span, Status, StepName, Tracks};
 use recraft_sim::world::World;
 
 use super::Aids;
-use super::why::{Case, Others, Start, Why};
+use super::probe::Start;
+use super::why::{Bar, Case, Others, Why};
 use crate::Selection;
 use crate::pins::RunLanes;
 
@@ -104,7 +108,7 @@ impl KnownRun<'_> {
             return None;
         }
         let start = Start { question: Question::Request, at_us: pin.at_us, pin: Some(pin.id) };
-        Some(Case { others: Others::Question(start.clone()), own: start })
+        Some(Case { others: Others::Question(start.clone()), own: start, bar: None })
     }
 
     fn crown(&self, node: NodeId, us: u64) -> Option<Case> {
@@ -120,6 +124,7 @@ impl KnownRun<'_> {
         Some(Case {
             own,
             others: Others::Question(Start::at(at_us, Question::Leader { key: self.key_of(cluster)? })),
+            bar: None,
         })
     }
 
@@ -162,7 +167,7 @@ impl KnownRun<'_> {
                 || world.committed_up_to(cluster) >= id.index
         });
         let start = Start::at(before_us, Question::Entry { cluster, id, may_be_lost });
-        Case { others: Others::Question(start.clone()), own: start }
+        Case { others: Others::Question(start.clone()), own: start, bar: None }
     }
 
     /// Each step has a question. If it leads to nothing that can be followed, the card says what the cluster waits for.
@@ -191,12 +196,12 @@ impl KnownRun<'_> {
     fn state(&self, cluster: ClusterId, step: &Span<StepName>, us: u64) -> Option<Case> {
         let question = Question::Step { cluster, step: step.value };
         if !matches!(step.value, StepName::Phase(Phase::Stuck | Phase::Stalled { .. })) {
-            return Some(Case { own: Start::at(us, question), others: Others::Nothing });
+            return Some(Case { own: Start::at(us, question), others: Others::Nothing, bar: None });
         }
         // A command within an outage can change what the cluster lacks, so the question begins at the latest one.
         let commands = self.editor.pins().iter().filter(|pin| pin.works() && pin.at_us <= us);
         let at_us = commands.map(|pin| pin.at_us).fold(step.from_us, u64::max);
-        Some(Case { own: Start::at(at_us, question), others: Others::Downtime })
+        Some(Case { own: Start::at(at_us, question), others: Others::Downtime, bar: None })
     }
 
     /// The request to which the entry of a step belongs. Other requests can name the same cluster at the same time.
@@ -233,8 +238,8 @@ impl KnownRun<'_> {
         Some(request)
     }
 
-    /// Of the keys that cannot be written at this time, it follows one that has stopped last, and of those the one that waits longest.
-    /// Keys that have stopped earlier have a card at that time.
+    /// Of the keys that cannot be written at this time, it follows those that have stopped last, and of those the ones that resume
+    /// first. This is closest to the bar, and the other keys have a card at an earlier or a later bar.
     fn downtime(&self, us: u64) -> Option<Case> {
         let downtimes = self.tracks.downtimes(&(0..self.end_us));
         let present = downtimes.iter().find(|downtime| downtime.time.contains(&us))?;
@@ -243,13 +248,14 @@ impl KnownRun<'_> {
             pieces(self.tracks.lineage()).into_iter().filter(|piece| present.keys.contains(&piece.start))
         {
             let time = stretches_of(&piece.start, &downtimes).into_iter().find(|time| time.contains(&us))?;
-            stretches.push((time, piece.start));
+            stretches.push((time, piece));
         }
-        let (time, key) = stretches.into_iter().rev().max_by_key(|(time, _)| (time.start, time.end))?;
-        Some(Case {
-            own: Start::at(time.start, Question::Downtime { key, until_us: time.end }),
-            others: Others::Downtime,
-        })
+        let (time, first) = stretches.iter().min_by_key(|(time, _)| (Reverse(time.start), time.end))?;
+        let alike = stretches.iter().filter(|(own, _)| own == time);
+        let keys = KeyRanges::of(alike.map(|(_, piece)| piece.clone()));
+        let question = Question::Downtime { key: first.start.clone(), until_us: time.end };
+        let bar = Bar { time: present.time.clone(), followed: keys };
+        Some(Case { own: Start::at(time.start, question), others: Others::Downtime, bar: Some(bar) })
     }
 
     fn played_to(&self, us: u64) -> Rerun {
@@ -266,7 +272,7 @@ impl KnownRun<'_> {
         })?;
         // Only the replay shows when the lag began.
         let own = Start::at(0, Question::CatchUp { node, at_us });
-        Some(Case { own, others: Others::Nothing })
+        Some(Case { own, others: Others::Nothing, bar: None })
     }
 
     /// The entry that a node deletes at this time. Of several, it is the first one with any content.

@@ -1,14 +1,18 @@
-//! Asks one question in the run, and then in the same run without each of the recent pins.
+//! Asks one question in the run, has its causes checked, and then asks it in the same run without each of the recent pins.
+
+use std::ops::Range;
 
 use recraft_checks::lineage::ClusterRecord;
-use recraft_explain::why::{Answer, Inquiry, Question, Verdict};
+use recraft_explain::why::{Answer, Question, Verdict};
 use recraft_explain::words::downtime::downtime_words;
-use recraft_history::edit::{Editor, PinId, Played, Rerun};
+use recraft_history::edit::{Editor, PinId, Rerun};
 use recraft_protocol::keys::KeyRanges;
 use recraft_sim::command::{Command, CommandKind};
 use recraft_sim::downtime::{Total, totals_by_keys};
 use recraft_sim::tracks::{Ending, Request, Tracks};
 
+use super::causes::{CauseCheck, CheckedCause};
+use super::probe::{Probe, Start};
 use crate::pins::companions::{companions_of, hidden_pins};
 
 /// How many pins are left out in turn.
@@ -19,6 +23,14 @@ const JUDGED_US_MAX: u64 = 10_000_000;
 pub(super) struct Case {
     pub own: Start,
     pub others: Others,
+    pub bar: Option<Bar>,
+}
+
+/// The bar of downtime that a question belongs to. It ends whenever any keys stop or resume, so an answer can cover more.
+pub struct Bar {
+    pub time: Range<u64>,
+    /// The keys that the answer is about. They stop and resume together.
+    pub followed: KeyRanges,
 }
 
 /// What the runs without a pin are good for.
@@ -30,21 +42,6 @@ pub(super) enum Others {
     Question(Start),
 }
 
-/// A question, and the moment at which its inquiry begins.
-#[derive(Clone)]
-pub(super) struct Start {
-    pub question: Question,
-    pub at_us: u64,
-    /// With a pin, it begins right after that. Otherwise, after everything at its time.
-    pub pin: Option<PinId>,
-}
-
-impl Start {
-    pub(super) const fn at(at_us: u64, question: Question) -> Self {
-        Self { question, at_us, pin: None }
-    }
-}
-
 pub struct Why {
     editor: Editor,
     /// The run as far as the lanes know it.
@@ -52,8 +49,11 @@ pub struct Why {
     until_us: u64,
     case: Case,
     probe: Option<Probe>,
+    check: Option<CauseCheck>,
     /// `None` until the first replay has ended.
     pub answer: Option<Answer>,
+    /// The causes to show, the most important first. Empty until replays have checked those of the answer.
+    pub causes: Vec<CheckedCause>,
     /// Which keys cannot be written around the subject of the question, and for how long.
     pub downtime: Option<String>,
     /// The judgement of the run itself. `None` if it has no variants.
@@ -84,17 +84,6 @@ pub struct Judgement {
     pub flipped: Vec<PinId>,
 }
 
-/// One replay with its inquiry.
-struct Probe {
-    rerun: Rerun,
-    /// `None` if there is no question.
-    start: Option<Start>,
-    inquiry: Option<Inquiry>,
-    answer: Option<Answer>,
-    /// `None` in the run itself, which ends with its answer.
-    tracks: Option<Tracks>,
-}
-
 impl Why {
     pub(super) fn new(editor: Editor, tracks: Tracks, until_us: u64, case: Case) -> Self {
         let probe = Some(Probe::new(editor.rerun(&[], case.own.at_us), Some(case.own.clone())));
@@ -104,7 +93,9 @@ impl Why {
             until_us,
             case,
             probe,
+            check: None,
             answer: None,
+            causes: Vec::new(),
             downtime: None,
             own: None,
             variants: Vec::new(),
@@ -115,32 +106,45 @@ impl Why {
         &self.case.own.question
     }
 
+    pub const fn bar(&self) -> Option<&Bar> {
+        self.case.bar.as_ref()
+    }
+
     /// The pin of the request that the question is about.
     pub const fn request(&self) -> Option<PinId> {
         self.case.own.pin
     }
 
     pub const fn is_busy(&self) -> bool {
-        self.probe.is_some()
+        self.probe.is_some() || self.check.is_some()
     }
 
     /// Whether the answer is open only because it ends before this time.
     pub(super) fn is_cut_before(&self, end_us: u64) -> bool {
-        let is_open = |answer: &Answer| {
-            matches!(answer.verdict, Verdict::Unfinished | Verdict::Unwritable | Verdict::Uncommitted { .. })
-        };
-        self.until_us < end_us && self.answer.as_ref().is_some_and(is_open)
+        self.until_us < end_us && self.answer.as_ref().is_some_and(|answer| answer.verdict.is_open())
     }
 
     /// Plays one step, if any work is left.
     pub(super) fn advance(&mut self) {
+        if let Some(check) = &mut self.check {
+            if let Some(causes) = check.advance(&self.editor, &self.tracks) {
+                self.causes = causes;
+                self.check = None;
+            }
+            return;
+        }
         let until_us = self.own.as_ref().map_or(self.until_us, |own| own.end_us);
         let Some(Probe { answer, tracks, rerun, .. }) = self.probe.take_if(|probe| !probe.advance(until_us))
         else {
             return;
         };
         match tracks {
-            None => self.note_answer(answer),
+            None => {
+                let pins = self.editor.pins();
+                self.check =
+                    answer.as_ref().map(|answer| CauseCheck::new(answer, &self.case, pins, rerun.world()));
+                self.note_answer(answer);
+            }
             Some(tracks) => {
                 let flipped = self.flipped_pins(&rerun, &tracks, until_us);
                 self.note_variant(Judgement { flipped, ..self.judge(answer, &tracks, until_us) });
@@ -249,14 +253,9 @@ impl Why {
     }
 
     fn probe_without(&self, without: &[PinId]) -> Probe {
-        let mut start =
-            if let Others::Question(start) = &self.case.others { Some(start.clone()) } else { None };
+        let start = if let Others::Question(start) = &self.case.others { Some(start.clone()) } else { None };
         let rerun = self.editor.rerun(without, start.as_ref().map_or(self.until_us, |start| start.at_us));
-        // Without the pin, the entry can be appended earlier.
-        if let Some(start @ Start { question: Question::Entry { .. }, .. }) = &mut start {
-            start.at_us = rerun.world().now_us();
-        }
-        Probe { tracks: Some(self.tracks.until(rerun.world())), ..Probe::new(rerun, start) }
+        Probe::of_other_run(rerun, start).with_tracks(&self.tracks)
     }
 
     /// The latest pins that can have had an effect. Repairs are left out, and companions count as one pin.
@@ -284,56 +283,5 @@ impl Why {
             variants.push(Variant { without, judgement: None });
         }
         variants
-    }
-}
-
-impl Probe {
-    fn new(rerun: Rerun, start: Option<Start>) -> Self {
-        // These inquiries must also see the commands at the very beginning of a run.
-        let inquiry = match &start {
-            Some(Start {
-                question: question @ (Question::Crown { .. } | Question::Entry { .. }),
-                at_us: 0,
-                ..
-            }) => Inquiry::new(question, rerun.world()),
-            _ => None,
-        };
-        Self { rerun, start, inquiry, answer: None, tracks: None }
-    }
-
-    /// Plays one step. Returns whether there are more.
-    fn advance(&mut self, until_us: u64) -> bool {
-        let mut is_at_end = false;
-        if self.answer.is_some() || self.start.is_none() {
-            is_at_end = self.tracks.is_none() || self.rerun.step(until_us).is_none();
-        } else if let Some(inquiry) = &mut self.inquiry {
-            self.answer = inquiry.follow(self.rerun.world());
-            if self.answer.is_none() && self.rerun.step(until_us).is_none() {
-                self.answer = Some(inquiry.answer_at_end(self.rerun.world()));
-            }
-        } else {
-            self.approach();
-        }
-        if let Some(tracks) = &mut self.tracks {
-            tracks.follow(self.rerun.world());
-        }
-        !is_at_end
-    }
-
-    /// Plays one step towards the start. This gives an answer only if the question makes no sense there.
-    fn approach(&mut self) {
-        let Some(start) = &self.start else { return };
-        let played = self.rerun.step(start.at_us);
-        if played.is_some() && played != start.pin.map(Played::Pin) {
-            return;
-        }
-        if start.pin.is_none_or(|pin| self.rerun.command_of(pin).is_some()) {
-            self.inquiry = Inquiry::new(&start.question, self.rerun.world());
-        }
-        if self.inquiry.is_none() {
-            let verdict = Verdict::Missing;
-            self.answer =
-                Some(Answer { verdict, causes: Vec::new(), lines: Vec::new(), end_us: start.at_us });
-        }
     }
 }

@@ -16,6 +16,8 @@ pub(in crate::why) struct Causes {
     latest: (u64, Vec<Cause>),
     /// Whether something held the subject up just before the latest look.
     was_held_up: bool,
+    /// What can have held it up, each with the time at which it first could.
+    pub(in crate::why) suspects: Vec<(u64, Cause)>,
 }
 
 impl Causes {
@@ -32,6 +34,15 @@ impl Causes {
         if !self.with_latest().iter().any(|(_, known)| known.covers(&cause)) {
             self.met.retain(|(_, known)| !cause.covers(known));
             self.met.push((at_us, cause));
+        }
+    }
+
+    pub(in crate::why) fn suspect(&mut self, at_us: u64, suspects: Vec<Cause>) {
+        for suspect in suspects {
+            if !self.suspects.iter().any(|(_, known)| known.covers(&suspect)) {
+                self.suspects.retain(|(_, known)| !suspect.covers(known));
+                self.suspects.push((at_us, suspect));
+            }
         }
     }
 
@@ -52,6 +63,7 @@ impl Causes {
     pub(in crate::why) fn retain(&mut self, is_kept: impl Fn(u64, &Cause) -> bool) {
         self.met = self.with_latest();
         self.met.retain(|(at_us, cause)| is_kept(*at_us, cause));
+        self.suspects.retain(|(at_us, suspect)| is_kept(*at_us, suspect));
         self.latest.1.clear();
     }
 

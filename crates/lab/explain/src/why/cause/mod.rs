@@ -1,25 +1,29 @@
 //! What holds a cluster or a client up: the fault, the vote or the step of the protocol with which an answer begins.
 //!
 //! A fault counts only while it takes a leader or a quorum away. A node that is down beside a working quorum causes nothing.
+//! These rules find facts. Whether a fault has an effect is left to replays, which leave it out (`removal`).
 
 mod list;
+mod removal;
+pub(super) mod suspects;
 
 use recraft_checks::lineage::ClusterRecord;
 use recraft_protocol::config::{AbortReason, Stage};
 use recraft_protocol::io::Refusal;
 use recraft_protocol::message::Body;
-use recraft_protocol::node::{Node, Role};
+use recraft_protocol::node::Node;
 use recraft_protocol::observation::StepDown;
 use recraft_protocol::quorum::majority;
+use recraft_protocol::settings::{Delay, Timing};
 use recraft_protocol::types::{ClientId, ClusterId, EpochTerm, NodeId, NodeSet};
-use recraft_sim::command::Command;
-use recraft_sim::event::What;
-use recraft_sim::flight::{Cargo, Endpoint, Fate, Flight};
+use recraft_rules::book::Line;
+use recraft_sim::environment::Site;
+use recraft_sim::flight::{Cargo, Endpoint};
 use recraft_sim::order::Order;
 use recraft_sim::server::Server;
 use recraft_sim::steps::phase::{contenders, is_in_later_term, latest_leader};
 use recraft_sim::steps::{Phase, Reconfiguration, TenureEnd};
-use recraft_sim::world::{TOTAL_LOSS_PPM, World};
+use recraft_sim::world::World;
 
 use super::lacks_quorum;
 
@@ -39,25 +43,42 @@ pub enum Cause {
     Paused(NodeSet),
     /// A partition puts these groups on different sides.
     Partition(Vec<NodeSet>),
-    /// These links are cut or lose every message, as (from, to).
+    /// These links are cut, as (from, to).
     CutLinks(Vec<(NodeId, NodeId)>),
-    /// A message on this link takes `us`, and its receiver has timed out meanwhile.
-    SlowLink {
-        from: NodeId,
-        to: NodeId,
-        us: u64,
+    /// Messages on these links take longer than usual.
+    Latency {
+        links: Links,
+        latency: Delay,
     },
     /// Each of these nodes waits for a write to its disk, which takes longer than a message.
     SlowDisks(NodeSet),
     /// Snapshots for these nodes are on their way, and take longer than other messages.
     SlowSnapshots(NodeSet),
     LostData(NodeSet),
-    /// The network loses messages by chance.
+    /// These links lose messages by chance.
     Loss {
+        links: Links,
         ppm: u32,
     },
-    /// Some links have a latency or a loss of their own.
-    OwnLinks,
+    /// The election timeout or the time between heartbeats is not the usual one.
+    Timing(Timing),
+    /// The clock of this node needs `second_us` to count one second.
+    Clock {
+        node: NodeId,
+        second_us: u64,
+    },
+    /// This node has an election timeout of its own.
+    ElectionTimeout {
+        node: NodeId,
+        timeout: Delay,
+    },
+    /// Clients wait this long for a response, which is not the usual time.
+    ClientTimeout {
+        us: u64,
+    },
+    LineOff(Line),
+    /// A function of the reader's own replaces lines of the rulebook.
+    EditedRules,
     Held,
     /// The manager has stopped nodes of the cluster.
     Stopped,
@@ -116,6 +137,25 @@ pub enum Cause {
     },
 }
 
+/// The links that one setting is about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Links {
+    All,
+    BetweenRegions,
+    Between { from: Site, to: Site, both: bool },
+}
+
+impl Links {
+    fn contains(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Between { from: start, to: end, both: true }, Self::Between { from, to, .. }) => {
+                (start, end) == (from, to) || (start, end) == (to, from)
+            }
+            _ => self == other,
+        }
+    }
+}
+
 impl Cause {
     /// Whether it often only follows from a fault, as when a paused leader resumes and steps down.
     const fn is_sequel(&self) -> bool {
@@ -124,7 +164,8 @@ impl Cause {
 
     /// What ends a request comes first, such as the vote against a merge. Then come the faults, and last what would also
     /// happen without any fault.
-    const fn rank(&self) -> u8 {
+    #[must_use]
+    pub const fn rank(&self) -> u8 {
         match self {
             Self::VotesNo { .. } | Self::Abort(_) | Self::RequestLost { .. } => 0,
             Self::Stopped
@@ -137,14 +178,16 @@ impl Cause {
     }
 
     /// Whether another cause would say nothing new beside this one.
-    fn covers(&self, later: &Self) -> bool {
+    #[must_use]
+    pub fn covers(&self, later: &Self) -> bool {
         match (self, later) {
             (Self::Down(own), Self::Down(nodes))
             | (Self::Paused(own), Self::Paused(nodes))
             | (Self::LostData(own), Self::LostData(nodes))
             | (Self::SlowSnapshots(own), Self::SlowSnapshots(nodes))
             | (Self::SlowDisks(own), Self::SlowDisks(nodes)) => nodes.is_subset(own),
-            (Self::Down(own), Self::LeaderDown { leader }) => own.contains(*leader),
+            (Self::Down(own), Self::LeaderDown { leader })
+            | (Self::Paused(own), Self::LeaderPaused { leader }) => own.contains(*leader),
             (Self::LeaderDown { leader }, Self::Down(nodes))
             | (Self::LeaderPaused { leader }, Self::Paused(nodes)) => {
                 nodes.iter().all(|node| node == *leader)
@@ -155,7 +198,12 @@ impl Cause {
                 own.iter().filter(holds_one).count() == sides.len()
             }
             (Self::LaterTerm { leader: own, .. }, Self::LaterTerm { leader, .. }) => own == leader,
-            (Self::SlowLink { to: own, .. }, Self::SlowLink { to, .. }) => own == to,
+            (Self::Latency { links: own, latency: worst }, Self::Latency { links, latency }) => {
+                own.contains(links) && worst.max_us >= latency.max_us
+            }
+            (Self::Loss { links: own, ppm: worst }, Self::Loss { links, ppm }) => {
+                own.contains(links) && worst >= ppm
+            }
             _ => self == later,
         }
     }
@@ -315,41 +363,14 @@ fn of_absent_voters(leader: NodeId, voters: &NodeSet, contacts: &NodeSet, world:
     causes
 }
 
-/// The cut or slow links over which a leader of the term `at` has not kept nodes from going to later terms. A node behind a
+/// The broken links over which a leader of the term `at` has not kept nodes from going to later terms. A node behind a
 /// partition does not count, because its later term has not reached the leader.
 fn links_to_rivals(leader: NodeId, at: EpochTerm, voters: &NodeSet, world: &World) -> Vec<Cause> {
     let is_rival = |node: &&Node| node.id() == leader || (voters.contains(node.id()) && node.at() > at);
     let rivals: NodeSet = world.active_nodes().filter(is_rival).map(Node::id).collect();
     let mut causes = cuts(&rivals, Some(leader), world);
-    causes.retain(|cause| matches!(cause, Cause::CutLinks(_)));
-    causes.extend(world.active_nodes().filter(is_rival).filter_map(|rival| slow_link(leader, rival, world)));
+    causes.retain(|cause| !matches!(cause, Cause::Partition(_)));
     causes
-}
-
-/// The slow link that has let a rival's election timer run out. The rival is then a candidate, and an old message of the leader
-/// is still on its way to it, which takes at least the shortest election timeout.
-fn slow_link(leader: NodeId, rival: &Node, world: &World) -> Option<Cause> {
-    let (from, to) = (Endpoint::Node(leader), Endpoint::Node(rival.id()));
-    let election = world.settings().timing.election;
-    let usual_us = world.network().latency.max_us;
-    let is_late = |flight: &&Flight| {
-        flight.from == from
-            && flight.to == to
-            && flight.fate == Fate::Arrives
-            && flight.holds.is_empty()
-            && flight.cargo.state_bytes() == 0
-            && flight.way_us() >= election.min_us
-            && world.now_us() - flight.sent_us > 2 * usual_us
-    };
-    let us = world.flights().find(is_late)?.way_us();
-    let mut recent = world.events().rev().take_while(|event| event.at_us + election.max_us > world.now_us());
-    let was_told = recent.any(|event| {
-        matches!(event.what, What::Commanded { command: Command::Timeout { node } } if node == rival.id())
-    });
-    if was_told || !matches!(rival.role(), Role::Candidate { .. }) {
-        return None;
-    }
-    Some(Cause::SlowLink { from: leader, to: rival.id(), us })
 }
 
 /// What a leader with a quorum must wait for, because the nodes that answer quickly are too few.
@@ -499,52 +520,38 @@ pub(super) fn cuts(nodes: &NodeSet, hub: Option<NodeId>, world: &World) -> Vec<C
     sides.push(groups.iter().fold(up.clone(), |rest, group| rest.without(group)));
     sides.retain(|side| !side.is_empty());
     sides.order_by_key(NodeSet::first);
-    let mut links = Vec::new();
+    let mut cut = Vec::new();
+    let mut losses = Vec::new();
     for side in &sides {
         for (from, to) in side.iter().flat_map(|from| side.iter().map(move |to| (from, to))) {
-            if hub.is_none_or(|hub| hub == from || hub == to) && !world.link_works(from, to) {
-                links.push((from, to));
+            if hub.is_some_and(|hub| hub != from && hub != to) || world.link_works(from, to) {
+                continue;
+            }
+            if world.can_reach(from, to) {
+                losses.extend(suspects::lossy_links(Endpoint::Node(from), Endpoint::Node(to), world));
+            } else {
+                cut.push((from, to));
             }
         }
     }
     if sides.len() > 1 {
         causes.push(Cause::Partition(sides));
     }
-    if !links.is_empty() && world.network().loss_ppm == TOTAL_LOSS_PPM {
-        causes.push(Cause::Loss { ppm: TOTAL_LOSS_PPM });
-    } else if !links.is_empty() {
-        causes.push(Cause::CutLinks(links));
+    if !cut.is_empty() {
+        causes.push(Cause::CutLinks(cut));
     }
+    losses.dedup();
+    causes.extend(losses);
     causes
-}
-
-/// The loss by chance on the way between two ends, if it is that of the whole network.
-pub(super) fn loss_between(from: Endpoint, to: Endpoint, world: &World) -> Option<Cause> {
-    let ppm = world.environment().way(from, to, world.network()).loss_ppm;
-    if ppm > 0 && ppm == world.network().loss_ppm { Some(Cause::Loss { ppm }) } else { None }
 }
 
 /// Everything that can be behind a step which takes far too long among these nodes.
 pub(super) fn of_delay(nodes: &NodeSet, world: &World) -> Vec<Cause> {
     let mut causes = faults_among(nodes, world);
-    causes.extend(of_slow_network(world));
     if world.holds_anything() {
         causes.push(Cause::Held);
     }
     causes.extend(harmful_loss(nodes, world));
-    causes
-}
-
-/// What can make messages take longer than their usual latency, or need a second attempt.
-pub(super) fn of_slow_network(world: &World) -> Vec<Cause> {
-    let mut causes = Vec::new();
-    let ppm = world.network().loss_ppm;
-    if ppm > 0 {
-        causes.push(Cause::Loss { ppm });
-    }
-    if !world.environment().links.is_empty() {
-        causes.push(Cause::OwnLinks);
-    }
     causes
 }
 

@@ -1,15 +1,18 @@
 //! Checks the causes with which an answer begins.
 
-use recraft_explain::why::Cause;
+use recraft_explain::why::{Cause, Links};
 use recraft_protocol::config::{ConfigEntry, Stage};
 use recraft_protocol::message::Body;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::Observation;
+use recraft_protocol::settings::Timing;
 use recraft_protocol::types::{ClusterId, NodeId, NodeSet};
 use recraft_sim::command::Command;
+use recraft_sim::environment::LinkSetup;
 use recraft_sim::event::What;
-use recraft_sim::flight::{Cargo, Endpoint, Flight};
+use recraft_sim::flight::{Cargo, Flight};
 use recraft_sim::server::Server;
+use recraft_sim::setup::NetworkSetup;
 
 use super::witness::Witness;
 
@@ -32,16 +35,22 @@ impl Witness<'_> {
                 let mut others = sides.iter().filter(|other| *other != side).flat_map(NodeSet::iter);
                 sides.len() > 1 && others.all(|to| self.all(side, |from| !world.can_reach(from.id(), to)))
             }),
-            Cause::CutLinks(links) => !links.is_empty() && links.iter().all(|&(from, to)| !self.sends(from, to)),
-            Cause::SlowLink { from, to, us } => {
-                let ends = (Endpoint::Node(*from), Endpoint::Node(*to));
-                matches!(self.node(*to).role(), Role::Candidate { .. })
-                    && world.flights().any(|flight| (flight.from, flight.to) == ends && flight.way_us() == *us)
+            Cause::CutLinks(links) => !links.is_empty() && links.iter().all(|&(from, to)| !world.can_reach(from, to)),
+            Cause::Latency { links, latency } => {
+                latency.max_us > NetworkSetup::default().latency.max_us.min(world.network().latency.max_us)
+                    && self.setups_of(links).iter().all(|setup| setup.latency == Some(*latency))
             }
+            Cause::Timing(timing) => *timing == world.settings().timing && *timing != Timing::default(),
+            Cause::Clock { node, second_us } => *second_us != 1_000_000 && world.by_clock(*node, 1_000_000) == *second_us,
+            Cause::ElectionTimeout { node, timeout } => {
+                self.node(*node).settings().timing.election == *timeout && *timeout != world.settings().timing.election
+            }
+            Cause::ClientTimeout { us } => world.environment().patience_us == *us,
+            Cause::LineOff(line) => world.protocol().rulebook().off.contains(*line),
+            Cause::EditedRules => world.changed_rules().is_some(),
             Cause::SlowDisks(nodes) => self.all(nodes, |node| world.write_ends_us(node.id()).is_some()),
             Cause::LostData(nodes) => self.all(nodes, |node| self.has_lost_data(node.id())),
-            Cause::Loss { ppm } => *ppm > 0 && world.network().loss_ppm == *ppm,
-            Cause::OwnLinks => !world.environment().links.is_empty(),
+            Cause::Loss { links, ppm } => *ppm > 0 && self.setups_of(links).iter().all(|setup| setup.loss_ppm == Some(*ppm)),
             Cause::Held => world.holds_anything(),
             Cause::Stopped => world.everyone().iter().any(|node| world.manager().has_stopped(node)),
             Cause::ManagerDown => !world.manager().is_up(),
@@ -86,6 +95,22 @@ impl Witness<'_> {
                 let own = self.about(*cluster);
                 own.leader().is_none_or(|leader| world.is_excluded(leader))
                     && (!is_first || own.nodes().all(|node| !node.is_leader()))
+            }
+        }
+    }
+
+    /// What has been set for these links.
+    fn setups_of(&self, links: &Links) -> Vec<LinkSetup> {
+        let environment = self.world.environment();
+        let NetworkSetup { latency, loss_ppm, .. } = self.world.network();
+        match links {
+            Links::All => {
+                vec![LinkSetup { latency: Some(latency), loss_ppm: Some(loss_ppm), bytes_per_second: None }]
+            }
+            Links::BetweenRegions => vec![environment.between_regions],
+            Links::Between { from, to, both: false } => vec![environment.link(from, to)],
+            Links::Between { from, to, both: true } => {
+                vec![environment.link(from, to), environment.link(to, from)]
             }
         }
     }

@@ -51,7 +51,7 @@ impl Audit {
         self.note_finding(kind("Verdict", &answer.verdict), evidence.confirms_verdict(), &evidence);
         self.note_finding("the same ending in the lanes".into(), evidence.agrees_with(tracks), &evidence);
         self.note_finding("a cause".into(), evidence.has_cause_if_held_up(), &evidence);
-        for (at_us, cause) in &answer.causes {
+        for (at_us, cause) in answer.causes.iter().chain(&answer.suspects) {
             let is_true = case.start.is_ever_true_at(*at_us, |world| {
                 Witness { world, cluster: case.cluster, seed: 0 }.confirms_cause(cause)
             });
@@ -287,7 +287,7 @@ impl Evidence<'_> {
 
     /// An abort, a downtime and a wait for a fault all have a cause.
     fn has_cause_if_held_up(&self) -> bool {
-        let Answer { verdict, causes, lines, end_us } = self.answer;
+        let Answer { verdict, causes, lines, end_us, .. } = self.answer;
         if *verdict == Verdict::Aborted {
             return matches!(causes.first(), Some((_, Cause::VotesNo { .. } | Cause::Abort(_))));
         }
