@@ -55,7 +55,7 @@ fn one_click_divides_a_slow_write_into_waits_that_add_up() {
     let waits = [
         "325 ms k1 waits for n1, which is down.",
         "75 ms k1 waits for a response from n1.",
-        "176 ms n2 and n4 reply that they know no leader.",
+        "176 ms n2 and n4 reply that they know no leader. k1 itself pauses for 120 ms of this time.",
         "400 ms k1 waits for n5, which is down.",
         "62 ms n3 and n4 redirect k1.",
         "11 ms The request travels to n2.",

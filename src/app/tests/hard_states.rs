@@ -1,5 +1,6 @@
 //! The cards, the comparison and the guidance in states that have several causes at once.
 
+mod broken_rules;
 mod causes;
 mod differences;
 mod effects;

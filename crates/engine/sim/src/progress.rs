@@ -266,6 +266,12 @@ fn stable_index(node: &Node) -> Option<Index> {
 
 /// Whether the node's entry at this index is the committed one. The node itself may not know that yet.
 fn has_committed_entry(node: &Node, index: Index, world: &World) -> bool {
-    let committed = node.cluster().and_then(|cluster| world.checks().committed_entry(cluster, index));
-    index <= node.commit() || committed.is_some_and(|entry| node.log().holds(entry))
+    if index <= node.commit() {
+        return true;
+    }
+    let Some(cluster) = node.cluster() else { return false };
+    let Some(id) = world.checks().committed_entry(cluster, index) else { return false };
+    // Two leaders of one term give different entries the same id. Then only a leader's own commit counts.
+    node.log().holds(id)
+        && world.nodes_in(cluster).filter(|other| other.is_leader() && other.at() == id.at).count() < 2
 }

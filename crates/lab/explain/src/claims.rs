@@ -95,7 +95,13 @@ pub enum Topic {
         leader: NodeId,
         at: EpochTerm,
     },
+    /// The other node has led an earlier term, and can no longer commit.
     TwoLeaders {
+        leader: NodeId,
+        other: NodeId,
+    },
+    /// Neither has replaced the other: they lead the same term, or the earlier one may still commit.
+    RivalLeaders {
         leader: NodeId,
         other: NodeId,
     },
@@ -221,6 +227,11 @@ pub enum Claim {
         nodes: NodeSet,
     },
     LaterTerm {
+        leader: NodeId,
+        nodes: NodeSet,
+    },
+    /// These nodes refuse the leader's entries for good, after a broken rule or a loss of data.
+    Stranded {
         leader: NodeId,
         nodes: NodeSet,
     },

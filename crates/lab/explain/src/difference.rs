@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::mem::discriminant;
 use std::ops::Range;
 
-use recraft_i18n::punctuation::{two_sentences, with_colon};
+use recraft_i18n::punctuation::{two_sentences, with_brackets, with_colon};
 use recraft_i18n::{NodeNames, t, tn};
 use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
@@ -253,7 +253,7 @@ impl Comparison<'_> {
 
     fn request(&self, pair: RequestPair<'_>) -> Option<Sentence> {
         let RequestPair { before: old, now: new, is_edit } = pair;
-        let what = subject(new.or(old)?);
+        let what = self.distinct_subject(pair)?;
         let was_dropped = old.is_some_and(|old| matches!(old.ending(self.end_us), Ending::Dropped { .. }));
         let rank_of_single = if is_edit || was_dropped { Rank::Background } else { Rank::NoStart };
         let Some(new) = new else { return Some((rank_of_single, t!("{what} no longer starts.", what))) };
@@ -288,6 +288,26 @@ impl Comparison<'_> {
         }
         let rank = if discriminant(&before) == discriminant(&now) { Rank::Background } else { Rank::Ending };
         Some((rank, two_sentences(present, past(before))))
+    }
+
+    /// The words for a request. If another one has the same, they also name its client or its cluster.
+    fn distinct_subject(&self, pair: RequestPair<'_>) -> Option<String> {
+        let request = pair.now.or(pair.before)?;
+        let what = subject(request);
+        let all = self.requests.iter().filter_map(|other| other.now.or(other.before));
+        // Times that are a second apart never round to the same words.
+        let is_near = |other: &&Request| other.began.at_us.abs_diff(request.began.at_us) < 1_000_000;
+        if all.filter(is_near).filter(|other| subject(other) == what).count() < 2 {
+            return Some(what);
+        }
+        if let Goal::Response(client, _) = request.goal {
+            return Some(with_brackets(what, client));
+        }
+        let tracks = if pair.now.is_some() { self.now } else { self.before };
+        match tracks.lineage().iter().find(|record| request.first_entry_in(record.cluster).is_some()) {
+            Some(record) => Some(with_brackets(what, record.cluster)),
+            None => Some(what),
+        }
     }
 
     fn present(&self, what: &str, ending: Ending) -> String {

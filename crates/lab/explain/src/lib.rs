@@ -27,6 +27,7 @@
 //! Texts never guess: they use observations, the state of the nodes, and the quorums of the protocol itself.
 
 pub mod account;
+mod broken_promises;
 pub mod chances;
 pub mod claims;
 pub mod committed;

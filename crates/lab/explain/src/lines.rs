@@ -18,6 +18,7 @@ use recraft_sim::flight::{Cargo, Endpoint};
 use recraft_sim::traffic::Timestamp;
 use recraft_sim::world::World;
 
+use crate::broken_promises::broken_promises;
 use crate::fate::{Irrelevance, Reaction, Reason};
 
 /// How many of the latest events and messages [`uses`] reads. A cluster under load has thousands in each second.
@@ -50,7 +51,7 @@ pub fn uses(world: &World, after: Timestamp) -> Vec<Use> {
     let events: Vec<&Event> = world.events_since(first_seq).collect();
     for (index, event) in events.iter().enumerate() {
         if let What::Observed { node, .. } = event.what {
-            let lines = of_event_among(&events, index, world);
+            let lines = of_event_among(&events, index, world).without_all(broken_promises(event, world));
             note(lines, node, Timestamp { us: event.at_us, seq: event.seq });
         }
     }
@@ -73,10 +74,11 @@ pub fn uses(world: &World, after: Timestamp) -> Vec<Use> {
 pub fn of_event(event: &Event, world: &World) -> LineSet {
     let events: Vec<&Event> =
         world.events_since(event.seq.saturating_sub(STEP_EVENTS)).take(RECENT_MAX).collect();
-    match events.iter().position(|own| own.seq == event.seq) {
+    let lines = match events.iter().position(|own| own.seq == event.seq) {
         Some(index) if events.len() < RECENT_MAX => of_event_among(&events, index, world),
         _ => of_step(event, &events, None),
-    }
+    };
+    lines.without_all(broken_promises(event, world))
 }
 
 /// How many events before and after an event can belong to the same step.

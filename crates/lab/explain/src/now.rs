@@ -1,5 +1,6 @@
 //! Chooses what the headline tells: the latest step, or else the cluster that is worst off. A failed check stands above that.
 
+use recraft_checks::lineage::ClusterRecord;
 use recraft_checks::{Contradiction, Violation};
 use recraft_i18n::punctuation::paragraph;
 use recraft_i18n::t;
@@ -200,7 +201,11 @@ fn overview(world: &World, live: &[ClusterId]) -> Vec<Claim> {
     let lagging = ended.flat_map(|record| world.nodes_in(record.cluster)).map(Node::id).collect();
     let mut claims = leaders(world, live);
     let behind = left_behind(world, &lagging);
-    if behind.is_empty() {
+    // With a broken rule, two clusters can own the same keys.
+    let shares_keys = |one: &ClusterRecord| {
+        world.lineage().live().any(|other| other.cluster != one.cluster && other.ranges.overlaps(&one.ranges))
+    };
+    if behind.is_empty() && !world.lineage().live().any(shares_keys) {
         claims.push(Claim::Note(Note::OwnLogs));
     }
     claims.extend(behind);

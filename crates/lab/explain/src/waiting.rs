@@ -46,7 +46,10 @@ pub fn waiting_for(world: &World, cluster: ClusterId) -> Option<Waiting> {
     if matches!(account.topic, Topic::Beginning { .. }) {
         account.topic = Topic::NoLeader;
     }
-    let is_unusual = matches!(account.topic, Topic::TwoLeaders { .. } | Topic::CutOffClients { .. });
+    let is_unusual = matches!(
+        account.topic,
+        Topic::TwoLeaders { .. } | Topic::RivalLeaders { .. } | Topic::CutOffClients { .. }
+    );
     if matches!(account.phase, Phase::Leading { .. }) && !is_unusual {
         return None;
     }

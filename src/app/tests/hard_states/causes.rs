@@ -55,7 +55,12 @@ fn stopped_nodes_refuse_a_request_and_are_no_cause_beside_a_quorum() {
         at 1100ms restart the manager";
     let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 123, rest), 2_400);
     lab.open_pin("write");
-    assert!(lab.answer()[0].ends_with("are stopped, and refuse the request."), "{:?}", lab.answer());
+    assert!(
+        lab.answer()[0]
+            .ends_with("are stopped, and refuse the request. k1 itself pauses for 600 ms of this time."),
+        "{:?}",
+        lab.answer()
+    );
     assert!(lab.causes().iter().all(|cause| !cause.contains("are down")), "{:?}", lab.causes());
 
     let rest = "at 300ms stop and merge c1 and c2\nat 400ms\nuntil the manager sends order to n6
@@ -84,7 +89,7 @@ fn a_leader_that_is_cut_off_only_says_that_its_cluster_is_merging() {
     let mut lab = Lab::at_ms(&with_seed(TWO_CLUSTERS, 107, rest), 2_200);
     lab.open_pin("write");
     assert!(
-        lab.answer().contains(&"717 ms n1 replies that its cluster is merging.".into()),
+        lab.answer().iter().any(|line| line.starts_with("717 ms n1 replies that its cluster is merging.")),
         "{:?}",
         lab.answer()
     );

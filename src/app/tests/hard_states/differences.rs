@@ -262,6 +262,23 @@ fn a_change_that_is_no_longer_refused_comes_before_the_downtime() {
 }
 
 #[test]
+fn requests_of_the_same_moment_are_told_apart() {
+    let differences = |start: &str, rest: &str| {
+        let mut lab = Lab::at_ms(&with_seed(start, 3, rest), 2_000);
+        lab.first_difference_without("pause");
+        lab.session().pins().differences().join(" ")
+    };
+    let writes = differences(THREE, "at 300ms pause n1\nat 310ms k1 puts a = 1 at n1\nk2 puts b = 1 at n1");
+    assert!(
+        writes.contains("The write at 310 ms (k1)") && writes.contains("The write at 310 ms (k2)"),
+        "{writes}"
+    );
+    let changes =
+        differences(TWO_CLUSTERS, "at 300ms pause n2\nat 310ms remove n3 from c1\nremove n6 from c2");
+    assert!(changes.contains("at 310 ms (c1)") && changes.contains("at 310 ms (c2)"), "{changes}");
+}
+
+#[test]
 fn a_crash_drops_the_change_that_waits_for_the_leader() {
     let rest = "at 500ms pause n1\nat 510ms remove n3 from c1\nat 520ms crash n2\nat 600ms crash n1";
     let mut lab = Lab::at_ms(&with_seed(THREE, 7, rest), 1_000);

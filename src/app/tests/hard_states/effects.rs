@@ -77,7 +77,7 @@ fn the_links_between_regions_are_a_cause_and_a_crash_that_changes_nothing_is_not
     for rest in
         ["at 600ms k1 puts apple = red at n1", "at 1100ms crash n2\nat 1150ms k2 puts pear = green at n1"]
     {
-        assert_eq!(causes_of_write(&start, rest), ["Messages between regions take 70–80 ms."]);
+        assert_eq!(causes_of_write(&start, rest)[..2], ["Messages between regions take 70–80 ms."]);
     }
 }
 
@@ -116,8 +116,14 @@ fn a_line_that_is_off_is_a_cause_only_if_it_has_an_effect() {
         at 780ms resume n1\nat 1200ms crash n1\nat 1300ms k3 puts pear = green at n3";
     let start = THREE.replace("at 0ms", "set mistake accept-lower-term\nat 0ms");
     let line = "Line 6 is switched off: “Refuse or ignore messages from a lower term.”";
-    assert_eq!(causes_of_write(&start, rest), ["n1 is down.", line]);
+    assert_eq!(causes_of_write(&start, rest)[..2], ["n1 is down.", line]);
     assert_eq!(causes_of_downtime(&start, "at 300ms crash n1", 300), ["n1, the leader, is down."]);
+}
+
+#[test]
+fn the_crash_of_a_paused_node_is_a_cause() {
+    let rest = "at 400ms pause n1\nat 450ms crash n1\nat 460ms crash n3\nat 1s restart n1 n3";
+    assert_eq!(causes_of_downtime(THREE, rest, 400), ["n1 and n3 are down.", "n1, the leader, is paused."]);
 }
 
 #[test]

@@ -157,8 +157,8 @@ fn deciding_lines(fate: &MessageFate, handling: &Handling, session: &Session) ->
             lines = lines.union(LineSet::of_function(rule));
         }
     }
-    // The reason in a reply is that of the papers, but a line that is off has refused nothing.
-    let is_refusal = matches!(Reaction::of(cargo, handling), Reaction::Refuses { .. });
+    // The reason in a reply is that of the papers, but a line that is off has refused or ignored nothing.
+    let is_refusal = matches!(Reaction::of(cargo, handling), Reaction::Refuses { .. } | Reaction::Ignores(_));
     lines
         .iter()
         .map(|line| DecidingLine {

@@ -43,6 +43,11 @@ impl LineSet {
         Self(self.0 | other.0)
     }
 
+    #[must_use]
+    pub const fn without_all(self, other: Self) -> Self {
+        Self(self.0 & !other.0)
+    }
+
     /// The lines in the order of their numbers.
     pub fn iter(self) -> impl Iterator<Item = Line> {
         Line::ALL.into_iter().filter(move |&line| self.contains(line))

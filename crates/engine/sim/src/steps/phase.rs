@@ -1,8 +1,10 @@
 //! The phase of a cluster: what it is doing at present.
 
 use recraft_protocol::config::{ConfigEntry, MembershipStep, Stage};
-use recraft_protocol::node::{Node, Role};
+use recraft_protocol::node::{FollowerState, Node, Role};
+use recraft_protocol::rules::Rule;
 use recraft_protocol::types::{ClusterId, EpochTerm, Index, NodeId, NodeSet};
+use recraft_rules::book::Line;
 
 use crate::world::World;
 
@@ -179,10 +181,40 @@ impl Phase {
     }
 }
 
-/// The nodes that are in contact with a leader and accept its term, including itself.
+/// The nodes that are in contact with a leader and accept its entries, at the latest when they have caught up. It is one of them.
 #[must_use]
 pub fn followers(leader: &Node, world: &World) -> NodeSet {
-    world.contacts(leader.id()).filter(|node| !is_in_later_term(node, leader)).map(Node::id).collect()
+    let accepts = |node: &&Node| !is_in_later_term(node, leader) && !is_stranded(node, leader, world);
+    world.contacts(leader.id()).filter(accepts).map(Node::id).collect()
+}
+
+/// Whether a node refuses a leader's entries for good, because the leader cannot step back to where their logs agree, or because the
+/// node leads the same term itself. This needs a broken rule or lost data.
+#[must_use]
+pub fn is_stranded(node: &Node, leader: &Node, world: &World) -> bool {
+    let Role::Leader(leading) = leader.role() else { return false };
+    let Some(progress) = leading.progress.get(&node.id()) else { return false };
+    if node.cluster() != leader.cluster() {
+        return false;
+    }
+    if node.is_leader() && node.at() == leader.at() {
+        return true;
+    }
+    if world.changes_any(&[Rule::Accepts]) || node.exchange().is_some() {
+        return false;
+    }
+    let lacks = |index: Index| {
+        index >= node.log().base().index && leader.log().id(index).is_some_and(|id| !node.log().holds(id))
+    };
+    let previous = progress.next.saturating_sub(1);
+    if world.changes_any(&[Rule::RetryAfter]) {
+        // What a function of the reader's own does is not known.
+        let never_steps_back =
+            world.changed_rules().is_some_and(|code| code.rulebook().off.contains(Line::StepBack));
+        return never_steps_back && progress.state == FollowerState::Probing && lacks(previous);
+    }
+    // A follower never lets its leader step back behind its commit index.
+    (previous.min(node.commit())..=previous).all(lacks)
 }
 
 /// Whether a node of the leader's cluster refuses its entries because of their term.
@@ -191,11 +223,15 @@ pub fn is_in_later_term(node: &Node, leader: &Node) -> bool {
     node.cluster() == leader.cluster() && node.at() > leader.at()
 }
 
-/// The leader of a cluster, unless a log shows that a later term has had a leader.
+/// The leader of a cluster, unless a log shows that a later term has had a leader. If a broken rule has let several nodes win the
+/// same term, it is one that can commit.
 #[must_use]
 pub fn latest_leader(world: &World, cluster: ClusterId) -> Option<&Node> {
-    let Some(leader) = world.nodes_in(cluster).filter(|node| node.is_leader()).max_by_key(|node| node.at())
-    else {
+    let works =
+        |node: &Node| !world.is_paused(node.id()) && world.commits_with(node, &followers(node, world));
+    let by_rank =
+        |one: &&Node, other: &&Node| one.at().cmp(&other.at()).then_with(|| works(one).cmp(&works(other)));
+    let Some(leader) = world.nodes_in(cluster).filter(|node| node.is_leader()).max_by(by_rank) else {
         return world.excluded_leader(cluster);
     };
     if world.nodes_in(cluster).any(|node| node.log().last().at > leader.at()) {

@@ -33,7 +33,9 @@ impl Steps {
         if observations().any(|(_, observation)| moves_node(observation)) {
             self.review_all(world);
         } else if let Some(cluster) = cluster
-            && observations().any(|(_, observation)| self.can_change_phase(cluster, observation))
+            && observations().any(|(_, observation)| {
+                self.can_change_phase(cluster, observation) || can_strand(observation, world)
+            })
         {
             self.review(world, cluster);
         }
@@ -144,6 +146,13 @@ impl Tenure {
     fn of(leader: &Node) -> Self {
         Self { leader: leader.id(), at: leader.at(), how: None, quorum: None, answer: None, end: None }
     }
+}
+
+/// Whether a follower may have become [stranded](super::phase::is_stranded). Its committed entries differ only after a failed check.
+fn can_strand(observation: &Observation, world: &World) -> bool {
+    use Observation as O;
+    matches!(observation, O::Committed { .. } | O::Appended { .. } | O::AppendRefused { .. })
+        && world.checks().violations().next().is_some()
 }
 
 /// Whether a node enters or leaves a cluster, or starts again.

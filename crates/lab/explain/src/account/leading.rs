@@ -89,10 +89,16 @@ impl<'a> Cluster<'a> {
 
     fn two_leaders(&self, leader: &Node) -> Option<Account> {
         let other = self.other_leader()?;
-        Some(self.says(
-            Topic::TwoLeaders { leader: leader.id(), other: other.id() },
-            vec![self.about_other_leader(other)],
-        ))
+        let claim = self.about_other_leader(other);
+        let is_replaced =
+            other.at() < leader.at() && matches!(claim, Claim::OtherLeader { is_powerless: true, .. });
+        let (leader, other) = (leader.id(), other.id());
+        let topic = if is_replaced {
+            Topic::TwoLeaders { leader, other }
+        } else {
+            Topic::RivalLeaders { leader, other }
+        };
+        Some(self.says(topic, vec![claim]))
     }
 
     /// A node that believes that it leads, and is not the latest leader.

@@ -3,7 +3,7 @@
 use recraft_protocol::node::Node;
 use recraft_protocol::quorum::{Count, Quorum};
 use recraft_protocol::types::{NodeId, NodeSet};
-use recraft_sim::steps::phase::is_in_later_term;
+use recraft_sim::steps::phase::{is_in_later_term, is_stranded};
 
 use crate::claims::{Claim, Need, Note, Topic};
 
@@ -118,7 +118,12 @@ impl Cluster<'_> {
             return [claim].into_iter().chain(self.not_member(leader)).collect();
         }
         let nodes = self.among(&need.quorum.voters(), |node| is_in_later_term(node, leader));
-        about(nodes, |nodes| Claim::LaterTerm { leader: leader.id(), nodes }).into_iter().collect()
+        let reached = need.quorum.voters().intersection(&self.contacts(leader.id()));
+        let stranded = self.among(&reached.without(&nodes), |node| is_stranded(node, leader, self.world));
+        let leader = leader.id();
+        let mut claims = Vec::from_iter(about(nodes, |nodes| Claim::LaterTerm { leader, nodes }));
+        claims.extend(about(stranded, |nodes| Claim::Stranded { leader, nodes }));
+        claims
     }
 
     /// What the node that is closest to winning needs and lacks. Nodes with different logs can need different quorums.

@@ -4,6 +4,7 @@ use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::SmallSet;
 use recraft_protocol::types::{ClusterId, NodeSet};
+use recraft_rules::book::Line;
 use recraft_sim::steps::Phase;
 use recraft_sim::world::World;
 
@@ -121,7 +122,16 @@ impl Search<'_> {
     }
 
     fn helps_now(&mut self, faults: &[Fault]) -> bool {
-        !self.leaves_members_apart(faults) && self.attempt(self.world, faults) == Some(true)
+        !self.leaves_members_apart(faults)
+            && !self.leaves_it_to_one_election(faults)
+            && self.attempt(self.world, faults) == Some(true)
+    }
+
+    /// Whether a line stays off without which a single election decides: a split vote can last for ever, and so can a winner that
+    /// never repairs its followers. No number of trials rules that out.
+    fn leaves_it_to_one_election(&self, repaired: &[Fault]) -> bool {
+        let off = self.world.changed_rules().map_or_default(|code| code.rulebook().off);
+        (off.contains(Line::FreshVote) || off.contains(Line::StepBack)) && !repaired.contains(&Fault::Rules)
     }
 
     /// Whether a single link between two active members stays cut. Then the outcome can depend on which of them wins an

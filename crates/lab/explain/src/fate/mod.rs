@@ -9,9 +9,10 @@ mod refusal;
 
 use recraft_protocol::io::Timer;
 use recraft_protocol::message::{AppendRefusal, Body, Message};
+use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::node::{Node, Progress, Role};
 use recraft_protocol::observation::Observation;
-use recraft_protocol::types::{Index, NodeId};
+use recraft_protocol::types::{ClusterId, Index, NodeId};
 use recraft_sim::delivery::{Handling, Transition};
 use recraft_sim::event::{Event, What};
 use recraft_sim::flight::{Cargo, Endpoint};
@@ -53,6 +54,16 @@ pub enum Irrelevance {
     OtherCluster,
     /// It answers a request for votes, but the election is over for the receiver.
     NoCandidate,
+    /// It answers entries or a snapshot, but the receiver does not lead.
+    NoLeader,
+    /// It acknowledges entries, but the leader knows that the sender has those up to this index.
+    KnownEntries(Index),
+    /// It is from an epoch that has ended for the receiver.
+    OlderEpoch,
+    /// The receiver is in no cluster.
+    Spare,
+    /// It would help the receiver to leave this cluster, which it has already left.
+    LeftCluster(ClusterId),
 }
 
 /// A change of a node that no event reports.
@@ -124,20 +135,46 @@ impl Reaction {
 
 impl Irrelevance {
     fn of(message: &Message, node: &Node) -> Option<Self> {
-        if !obeys_terms(&message.body) || node.cluster().is_none() || message.at.epoch != node.at().epoch {
+        if let Body::NotifyCommit { cluster, .. }
+        | Body::PulledLog { cluster, .. }
+        | Body::PullUnknown { cluster } = message.body
+            && node.durable().passed.contains_key(&cluster)
+        {
+            return Some(Self::LeftCluster(cluster));
+        }
+        if !obeys_terms(&message.body) || message.at.epoch > node.at().epoch {
             return None;
         }
-        let is_vote =
-            matches!(message.body, Body::VoteGranted | Body::VoteRefused { .. } | Body::PreVoteGranted);
-        let is_in_election = matches!(node.role(), Role::Candidate { .. } | Role::PreCandidate { .. });
+        if node.cluster().is_none() {
+            return Some(Self::Spare);
+        }
+        if message.at.epoch < node.at().epoch {
+            return Some(Self::OlderEpoch);
+        }
         if message.cluster != node.cluster() {
-            Some(Self::OtherCluster)
-        } else if message.at < node.at() {
-            Some(Self::OlderTerm)
-        } else if is_vote && !is_in_election {
-            Some(Self::NoCandidate)
-        } else {
-            None
+            return Some(Self::OtherCluster);
+        }
+        if message.at < node.at() && !node.settings().mistakes.has(AnyMistake::AcceptLowerTerm) {
+            return Some(Self::OlderTerm);
+        }
+        let is_in_election = matches!(node.role(), Role::Candidate { .. } | Role::PreCandidate { .. });
+        match message.body {
+            Body::VoteGranted | Body::VoteRefused { .. } | Body::PreVoteGranted if !is_in_election => {
+                Some(Self::NoCandidate)
+            }
+            Body::AppendAccepted { .. }
+            | Body::AppendRefused { .. }
+            | Body::ChunkAccepted { .. }
+            | Body::SnapshotTaken { .. }
+                if !node.is_leader() =>
+            {
+                Some(Self::NoLeader)
+            }
+            Body::AppendAccepted { matched, .. } => {
+                let known = progress(node, message.from)?.matched;
+                if matched <= known { Some(Self::KnownEntries(known)) } else { None }
+            }
+            _ => None,
         }
     }
 }
@@ -217,6 +254,9 @@ pub fn deciding_variable(cargo: &Cargo, handling: &Handling) -> Option<Variable>
     match Reaction::of(cargo, handling) {
         Reaction::Refuses { comparison, .. } => return comparison.map(Comparison::field),
         Reaction::Ignores(Some(Irrelevance::OlderTerm)) => return Some(Variable::Term),
+        Reaction::Ignores(Some(Irrelevance::OlderEpoch)) => return Some(Variable::Epoch),
+        // A later term only makes the receiver step down. Its log and its vote must still agree.
+        Reaction::Votes | Reaction::Accepts => return None,
         _ => {}
     }
     if observations(handling).any(|(_, observation)| matches!(observation, Observation::SteppedDown { .. }))

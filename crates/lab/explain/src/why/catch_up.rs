@@ -139,7 +139,7 @@ impl Observer for LaggingNode {
         None
     }
 
-    fn lines(&self) -> Vec<TimedFinding> {
+    fn lines(&self, _: u64) -> Vec<TimedFinding> {
         let line =
             |(at_us, step)| TimedFinding { at_us, finding: Finding::Recovery { node: self.node, step } };
         self.steps.iter().cloned().map(line).collect()

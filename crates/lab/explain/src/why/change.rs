@@ -179,7 +179,7 @@ impl Observer for Course {
         if self.is_committed { Verdict::Unwritable } else { Verdict::Unfinished }
     }
 
-    fn lines(&self) -> Vec<TimedFinding> {
+    fn lines(&self, _: u64) -> Vec<TimedFinding> {
         self.phases.lines.clone()
     }
 }

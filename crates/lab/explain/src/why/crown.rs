@@ -236,7 +236,7 @@ impl Observer for Election {
         Verdict::Missing
     }
 
-    fn lines(&self) -> Vec<TimedFinding> {
+    fn lines(&self, _: u64) -> Vec<TimedFinding> {
         self.lines.clone()
     }
 }

@@ -55,7 +55,7 @@ impl Observer for UnwritableKey {
         None
     }
 
-    fn lines(&self) -> Vec<TimedFinding> {
+    fn lines(&self, _: u64) -> Vec<TimedFinding> {
         self.phases.lines.clone()
     }
 }

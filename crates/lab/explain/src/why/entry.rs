@@ -9,6 +9,7 @@ use recraft_protocol::observation::{CommitEvidence, Observation};
 use recraft_protocol::types::{ClusterId, EpochTerm, LogId, NodeId, NodeSet};
 use recraft_sim::event::What;
 use recraft_sim::server::Server;
+use recraft_sim::steps::phase::latest_leader;
 use recraft_sim::world::World;
 
 use super::cause::{self, Cause, Causes, suspects};
@@ -252,14 +253,17 @@ impl Observer for Life {
         let Some(entry) = self.entry.clone() else { return Verdict::Missing };
         // A node that still has the entry can bring it back, until its index is committed.
         let is_decided = self.holders.is_empty() || world.committed_up_to(self.cluster) >= self.id.index;
+        // With a broken rule, a follower can delete a committed entry that its leader still has.
+        let is_kept = self.committed_us.is_some()
+            && latest_leader(world, self.cluster).is_some_and(|leader| self.holders.contains(leader.id()));
         match self.committed_us {
-            _ if self.is_overwritten && is_decided => Verdict::Overwritten { entry },
+            _ if self.is_overwritten && is_decided && !is_kept => Verdict::Overwritten { entry },
             Some(at_us) => Verdict::Committed { entry, at_us },
             None => Verdict::Uncommitted { entry },
         }
     }
 
-    fn lines(&self) -> Vec<TimedFinding> {
+    fn lines(&self, _: u64) -> Vec<TimedFinding> {
         self.lines.clone()
     }
 }

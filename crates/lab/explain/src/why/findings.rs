@@ -20,6 +20,8 @@ pub enum Finding {
         client: ClientId,
         nodes: Vec<NodeId>,
         wait: Wait,
+        /// How much of the time the client spends in its own pauses, between a refusal and its next attempt.
+        paused_us: u64,
     },
     /// A reconfiguration or a key waits for this phase of a cluster. `quorum` is what its leader needs to commit.
     Phase {

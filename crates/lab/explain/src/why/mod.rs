@@ -76,7 +76,7 @@ trait Observer {
         Verdict::Unfinished
     }
 
-    fn lines(&self) -> Vec<TimedFinding> {
+    fn lines(&self, _end_us: u64) -> Vec<TimedFinding> {
         Vec::new()
     }
 }
@@ -141,7 +141,13 @@ impl Inquiry {
         let causes = self.causes.list();
         let mut suspects = self.causes.suspects.clone();
         suspects.retain(|(_, suspect)| !causes.iter().any(|(_, cause)| cause.covers(suspect)));
-        Answer { verdict, causes, suspects, lines: self.observer.lines(), end_us: world.now_us() }
+        Answer {
+            verdict,
+            causes,
+            suspects,
+            lines: self.observer.lines(world.now_us()),
+            end_us: world.now_us(),
+        }
     }
 }
 

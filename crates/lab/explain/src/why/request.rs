@@ -52,6 +52,8 @@ struct Part {
     at_us: u64,
     node: NodeId,
     wait: Wait,
+    /// When the client has got a refusal, and begun to pause.
+    pause_from_us: Option<u64>,
 }
 
 impl Attempts {
@@ -202,7 +204,8 @@ impl Attempts {
 
     fn look(&mut self, world: &World) {
         let Some(attempt) = &self.attempt else { return };
-        let mut part = Part { at_us: world.now_us(), node: attempt.node, wait: Wait::Response };
+        let mut part =
+            Part { at_us: world.now_us(), node: attempt.node, wait: Wait::Response, pause_from_us: None };
         match self.response(world) {
             Some(response) => {
                 if let Endpoint::Node(node) = response.from {
@@ -231,6 +234,18 @@ impl Attempts {
             |last: &Part| (last.node, last.wait) == (part.node, part.wait) && last.at_us >= attempt.at_us;
         if !self.parts.last().is_some_and(continues) {
             self.parts.push(part);
+        }
+    }
+
+    /// Notes when a refusal has arrived. If the client does not ask again at once, the rest of the attempt is its own pause.
+    fn look_at_pause(&mut self, world: &World) {
+        let (Some(attempt), Some(last)) = (&self.attempt, self.parts.last_mut()) else { return };
+        let is_reply = |flight: &Flight| {
+            flight.from == Endpoint::Node(attempt.node)
+                && matches!(&flight.cargo, Cargo::Reply(reply) if (reply.client, reply.seq) == (self.client, self.seq))
+        };
+        if attempt.failure == Some(last.wait) && last.wait.is_refusal() && !world.flights().any(is_reply) {
+            last.pause_from_us.get_or_insert(world.now_us());
         }
     }
 
@@ -268,6 +283,8 @@ impl Attempts {
         }
         match wait {
             Wait::Held => causes.push(Cause::Held),
+            // With a broken rule, this need not be the latest leader.
+            Wait::Transfer => causes.extend(leader.and_then(transfer_of)),
             Wait::Paused => causes.push(Cause::Paused(NodeSet::from_iter([node]))),
             Wait::NoQuorum | Wait::Merging => causes.extend(of_leader),
             Wait::Stopped => causes.extend(cause::faults_among(&NodeSet::from_iter([node]), world)),
@@ -306,11 +323,20 @@ fn explains_silence(cause: &Cause, node: NodeId, wait: Wait) -> bool {
     }
 }
 
+fn transfer_of(leader: &Node) -> Option<Cause> {
+    let Role::Leader(leading) = leader.role() else { return None };
+    Some(Cause::Transfer { leader: leader.id(), to: leading.transfer?.to })
+}
+
 fn running(node: NodeId, world: &World) -> Option<&Node> {
     world.server(node)?.node()
 }
 
 impl Wait {
+    const fn is_refusal(self) -> bool {
+        matches!(self, Self::NoLeaderKnown | Self::Redirected | Self::Merging | Self::Stopped)
+    }
+
     /// Whether its sentence tells a whole attempt, from the moment at which the client sends the request.
     const fn includes_the_way(self) -> bool {
         matches!(
@@ -364,6 +390,7 @@ impl Observer for Attempts {
         self.look_at_refusal(world);
         let was_on_its_way = self.parts.last().is_some_and(|last| last.wait == Wait::Arrival);
         self.look(world);
+        self.look_at_pause(world);
         let present = self.causes(world);
         // The client can give up at the very moment of the arrival. The line of the attempt still needs its causes.
         if was_on_its_way && self.parts.last().is_some_and(|last| last.wait.includes_the_way()) {
@@ -379,17 +406,19 @@ impl Observer for Attempts {
         None
     }
 
-    fn lines(&self) -> Vec<TimedFinding> {
-        let line = |alike: &[Part]| {
-            let nodes = alike.iter().map(|part| part.node).collect();
-            TimedFinding {
-                at_us: alike[0].at_us,
-                finding: Finding::Attempts { client: self.client, nodes, wait: alike[0].wait },
-            }
+    fn lines(&self, end_us: u64) -> Vec<TimedFinding> {
+        let ends_us = self.parts.iter().skip(1).map(|next| next.at_us).chain([end_us]);
+        let parts: Vec<(&Part, u64)> = self.parts.iter().zip(ends_us).collect();
+        let line = |alike: &[(&Part, u64)]| {
+            let Part { at_us, wait, .. } = *alike[0].0;
+            let nodes = alike.iter().map(|(part, _)| part.node).collect();
+            let paused_us =
+                alike.iter().filter_map(|(part, end_us)| Some(end_us - part.pause_from_us?)).sum();
+            TimedFinding { at_us, finding: Finding::Attempts { client: self.client, nodes, wait, paused_us } }
         };
-        let is_alike = |one: &Part, next: &Part| {
+        let is_alike = |(one, _): &(&Part, u64), (next, _): &(&Part, u64)| {
             one.wait == next.wait && (one.node == next.node || one.wait.includes_the_way())
         };
-        self.parts.chunk_by(is_alike).map(line).collect()
+        parts.chunk_by(is_alike).map(line).collect()
     }
 }

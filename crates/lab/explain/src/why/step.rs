@@ -43,7 +43,7 @@ impl Observer for State {
         Some(Verdict::Described)
     }
 
-    fn lines(&self) -> Vec<TimedFinding> {
+    fn lines(&self, _: u64) -> Vec<TimedFinding> {
         self.lines.clone()
     }
 }

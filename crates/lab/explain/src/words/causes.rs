@@ -102,6 +102,9 @@ impl Cause {
             Self::LaterTerm { leader, nodes } => {
                 Claim::LaterTerm { leader: *leader, nodes: nodes.clone() }.words(names)
             }
+            Self::Stranded { leader, nodes } => {
+                Claim::Stranded { leader: *leader, nodes: nodes.clone() }.words(names)
+            }
             Self::ForcedRecovery { members } => {
                 t!("A forced recovery leaves only {members} in the cluster.", members = list(members))
             }

@@ -43,6 +43,13 @@ impl Claim {
                 "{nodes} reach enough members, but their logs are behind.",
                 nodes = list(nodes)
             ),
+            Self::Stranded { leader, nodes } => tn!(
+                nodes.len(),
+                "{leader} cannot repair the log of {nodes}, which does not accept its entries.",
+                "{leader} cannot repair the logs of {nodes}, which do not accept its entries.",
+                leader = names.of(leader),
+                nodes = list(nodes)
+            ),
             Self::LaterTerm { leader, nodes } => tn!(
                 nodes.len(),
                 "{nodes} is in a later term, and no longer accepts entries from {leader}.",

@@ -120,7 +120,12 @@ impl FateWriter<'_> {
                     sentences.push(self.keeping());
                 }
             }
-            Reaction::Ignores(why) => sentences.extend(why.and_then(|why| self.irrelevance(why, handling))),
+            Reaction::Ignores(why) => {
+                let reason = why.and_then(|why| self.irrelevance(why, handling));
+                sentences.push(reason.unwrap_or_else(|| {
+                    t!("The message changes nothing on {node}, and gets no reply.", node = self.receiver())
+                }));
+            }
             _ => sentences = self.effects(&reaction, handling),
         }
         if let (Cargo::Message(message), Some(step)) = (&self.flight.cargo, &handling.node)
@@ -320,6 +325,18 @@ impl FateWriter<'_> {
             ),
             (Irrelevance::NoCandidate, Tense::Future) => t!("{node} will no longer be a candidate.", node),
             (Irrelevance::NoCandidate, Tense::Past) => t!("{node} was no longer a candidate.", node),
+            (Irrelevance::NoLeader, Tense::Future) => t!("{node} will no longer be the leader.", node),
+            (Irrelevance::NoLeader, Tense::Past) => t!("{node} was no longer the leader.", node),
+            (Irrelevance::KnownEntries(index), _) => t!(
+                "The reply brings nothing new: matchIndex of {peer} is already {index}.",
+                peer = self.sender(),
+                index
+            ),
+            (Irrelevance::OlderEpoch, _) => self.other_epoch(message.at.epoch, receiver.at().epoch),
+            (Irrelevance::LeftCluster(cluster), _) => {
+                t!("The message is about the end of {cluster}, which is no news to {node}.", cluster, node)
+            }
+            (Irrelevance::Spare, _) => t!("{node} knows of no cluster that it belongs to.", node),
         })
     }
 

@@ -58,6 +58,11 @@ impl Topic {
                     other = names.of(other)
                 )
             }
+            Self::RivalLeaders { leader, other } => t!(
+                "{one} and {other} both act as leader",
+                one = names.of(leader.min(other)),
+                other = names.of(leader.max(other))
+            ),
             Self::Transfer { leader, to } => t!(
                 "{leader} is transferring leadership to {node}",
                 leader = names.of(leader),

@@ -21,7 +21,11 @@ impl Finding {
     pub fn words(&self, names: &NodeNames) -> String {
         let list = |nodes| every_one(nodes, names);
         match self {
-            Self::Attempts { client, nodes, wait } => attempts(*client, nodes, *wait, names),
+            Self::Attempts { client, nodes, wait, paused_us: 0 } => attempts(*client, nodes, *wait, names),
+            Self::Attempts { client, nodes, wait, paused_us } => two_sentences(
+                attempts(*client, nodes, *wait, names),
+                t!("{client} itself pauses for {time} of this time.", client, time = duration(*paused_us)),
+            ),
             Self::Phase { cluster, phase, quorum } => phase_words(*cluster, *phase, quorum.as_ref(), names),
             Self::LeaderCrashes { leader } => t!("The leader {leader} crashes.", leader = names.of(leader)),
             Self::FailedTerms { count } => {

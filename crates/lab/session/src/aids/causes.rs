@@ -8,6 +8,7 @@ use std::ops::Range;
 use recraft_explain::why::{Answer, Cause, Question, Verdict};
 use recraft_history::edit::{Editor, PREVIEW_US, Pin, PinId};
 use recraft_protocol::table::SmallSet;
+use recraft_sim::command::Command;
 use recraft_sim::order::Order;
 use recraft_sim::steps::Phase;
 use recraft_sim::tracks::{StepName, Tracks};
@@ -240,8 +241,10 @@ impl Suspect {
             });
         }
         let mut own = Vec::new();
-        for pin in pins.iter().filter(|pin| pin.works() && pin.at_us <= time.end) {
+        let played: Vec<&Pin> = pins.iter().filter(|pin| pin.works() && pin.at_us <= time.end).collect();
+        for (position, pin) in played.iter().enumerate() {
             if cause.is_begun_by(&pin.command, world) {
+                own.extend(pause_ended_by(&pin.command, &played[..position]));
                 own.push(pin.id);
             } else if pin.at_us < time.start && cause.is_ended_by(&pin.command) {
                 own.clear();
@@ -249,6 +252,17 @@ impl Suspect {
         }
         if own.is_empty() { None } else { Some(Self::Fault(own)) }
     }
+}
+
+/// The pause that a crash ends. Without the crash alone, the node would stay paused for good, and the crash would seem harmless.
+fn pause_ended_by(command: &Command, earlier: &[&Pin]) -> Option<PinId> {
+    let (Command::Crash { node } | Command::LoseDisk { node } | Command::LoseEntries { node, .. }) = command
+    else {
+        return None;
+    };
+    let is_about_process = |pin: &&&Pin| matches!(&pin.command, Command::Pause { node: own } | Command::Resume { node: own } | Command::Restart { node: own } if own == node);
+    let last = earlier.iter().rfind(is_about_process)?;
+    if matches!(last.command, Command::Pause { .. }) { Some(last.id) } else { None }
 }
 
 impl Measure {

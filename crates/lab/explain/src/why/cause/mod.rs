@@ -21,7 +21,7 @@ use recraft_sim::environment::Site;
 use recraft_sim::flight::{Cargo, Endpoint};
 use recraft_sim::order::Order;
 use recraft_sim::server::Server;
-use recraft_sim::steps::phase::{contenders, is_in_later_term, latest_leader};
+use recraft_sim::steps::phase::{contenders, is_in_later_term, is_stranded, latest_leader};
 use recraft_sim::steps::{Phase, Reconfiguration, TenureEnd};
 use recraft_sim::world::World;
 
@@ -115,6 +115,11 @@ pub enum Cause {
         leader: NodeId,
         nodes: NodeSet,
     },
+    /// These nodes refuse the leader's entries for good.
+    Stranded {
+        leader: NodeId,
+        nodes: NodeSet,
+    },
     ForcedRecovery {
         members: NodeSet,
     },
@@ -197,6 +202,8 @@ impl Cause {
                 let holds_one = |group: &&NodeSet| sides.iter().any(|side| side.is_subset(group));
                 own.iter().filter(holds_one).count() == sides.len()
             }
+            (Self::ClientCutOff { client: own, .. }, Self::ClientCutOff { client, .. }) => own == client,
+            (Self::Stranded { nodes: own, .. }, Self::Stranded { nodes, .. }) => nodes.is_subset(own),
             (Self::LaterTerm { leader: own, .. }, Self::LaterTerm { leader, .. }) => own == leader,
             (Self::Latency { links: own, latency: worst }, Self::Latency { links, latency }) => {
                 own.contains(links) && worst.max_us >= latency.max_us
@@ -348,9 +355,19 @@ pub(super) fn of_leader(node: &Node, world: &World) -> Vec<Cause> {
         return of_absent_voters(leader, &voters, &contacts, world);
     }
     let is_ahead = |other: &&Node| voters.contains(other.id()) && is_in_later_term(other, node);
-    let nodes = world.contacts(leader).filter(is_ahead).map(Node::id).collect();
-    let mut causes = links_to_rivals(leader, node.at(), &voters, world);
-    causes.push(Cause::LaterTerm { leader, nodes });
+    let ahead: NodeSet = world.contacts(leader).filter(is_ahead).map(Node::id).collect();
+    let refuses =
+        |other: &&Node| voters.contains(other.id()) && !is_ahead(other) && is_stranded(other, node, world);
+    let stranded: NodeSet = world.contacts(leader).filter(refuses).map(Node::id).collect();
+    let mut causes = Vec::new();
+    if !stranded.is_empty() {
+        causes.extend(of_absent_voters(leader, &voters, &contacts, world));
+        causes.push(Cause::Stranded { leader, nodes: stranded });
+    }
+    if !ahead.is_empty() {
+        causes.extend(links_to_rivals(leader, node.at(), &voters, world));
+        causes.push(Cause::LaterTerm { leader, nodes: ahead });
+    }
     causes
 }
 

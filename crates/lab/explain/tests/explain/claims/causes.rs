@@ -76,6 +76,7 @@ impl Witness<'_> {
             Cause::SteppedDown { leader, reason } => {
                 self.has_reported(*leader, |report| *report == Observation::SteppedDown { led: true, reason: *reason })
             }
+            Cause::Stranded { leader, nodes } => self.all(nodes, |node| self.refuses_for_good(node, *leader)),
             Cause::LaterTerm { leader, nodes } => self.all(nodes, |node| node.at() > self.node(*leader).at()),
             Cause::ForcedRecovery { members } => world.events().any(|event| {
                 matches!(&event.what, What::Commanded { command: Command::ForceMembers { members: own, .. } } if own == members)

@@ -145,6 +145,7 @@ pub(super) fn staged() -> Vec<(&'static str, World)> {
         ("only a risky repair is left", risky()),
         ("a request has arrived twice", repeated()),
         ("two leaders in one term", two_leaders()),
+        ("a follower that is never repaired", super::question_runs::stranded_follower().play(500_000)),
         ("a leader without an entry of its own", staged_leader()),
         ("a rule that waits for a dead node", strict_rule()),
         ("the only hub lags", lagging_hub()),

@@ -11,6 +11,7 @@ use recraft_history::{History, MessageFate, Moment};
 use recraft_i18n::NUMBERS;
 use recraft_protocol::io::{ClientResult, Input, Output, Timer};
 use recraft_protocol::message::{AppendRefusal, Body, MergeVote, Message, VoteRefusal};
+use recraft_protocol::mistakes::AnyMistake;
 use recraft_protocol::node::{Node, Role};
 use recraft_sim::command::Command;
 use recraft_sim::delivery::{Delivery, Handling};
@@ -218,8 +219,7 @@ impl Check {
         self.kinds.insert(kind("Reaction", &reaction));
         for tense in [Tense::Future, Tense::Past] {
             let text = FateWriter { flight, tense, names: NUMBERS }.handled(handling);
-            let needs_no_reason =
-                matches!(reaction, Reaction::Notes | Reaction::Ignores(None) | Reaction::Receives);
+            let needs_no_reason = matches!(reaction, Reaction::Notes | Reaction::Receives);
             self.that(needs_no_reason || text.sentences.iter().any(|it| !it.is_empty()), "it is explained");
         }
         let Some(step) = &handling.node else { return };
@@ -355,6 +355,9 @@ impl Check {
         let fields = fields(cargo, Some(handling), false, NUMBERS);
         let deciding: Vec<_> = fields.iter().filter(|field| field.is_deciding).collect();
         self.that(deciding.len() <= 1, "at most one field decides");
+        if matches!(reaction, Reaction::Votes | Reaction::Accepts) {
+            self.that(deciding.is_empty(), "no single field decides a yes");
+        }
         if matches!(reaction, Reaction::Refuses { comparison: Some(_), .. }) {
             self.that(deciding.first().is_some_and(|field| field.own.is_some()), "both values are shown");
         }
@@ -460,8 +463,19 @@ impl Replay<'_> {
         let Self { message, before, .. } = *self;
         match why {
             Irrelevance::OlderTerm => {
-                message.at.epoch == before.at().epoch && message.at.term < before.at().term
+                message.at.epoch == before.at().epoch
+                    && message.at.term < before.at().term
+                    && !before.settings().mistakes.has(AnyMistake::AcceptLowerTerm)
             }
+            Irrelevance::NoLeader => !before.is_leader(),
+            Irrelevance::KnownEntries(index) => {
+                let Role::Leader(leading) = before.role() else { return false };
+                leading.progress.get(&message.from).is_some_and(|progress| progress.matched == index)
+                    && matches!(message.body, Body::AppendAccepted { matched, .. } if matched <= index)
+            }
+            Irrelevance::OlderEpoch => message.at.epoch < before.at().epoch,
+            Irrelevance::LeftCluster(cluster) => before.durable().passed.contains_key(&cluster),
+            Irrelevance::Spare => matches!(before.role(), Role::Spare),
             Irrelevance::OtherCluster => message.cluster != before.cluster(),
             Irrelevance::NoCandidate => matches!(before.role(), Role::Follower { .. } | Role::Leader(_)),
         }

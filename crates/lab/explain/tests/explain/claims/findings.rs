@@ -3,8 +3,10 @@
 use recraft_explain::claims::{Claim, Topic};
 use recraft_explain::why::{Answer, Cause, Finding, Inquiry, Question, TimedFinding, Trigger, Verdict, Wait};
 use recraft_protocol::io::Timer;
+use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::{Leadership, Observation};
+use recraft_protocol::rules::Rule;
 use recraft_protocol::types::{EpochTerm, LogId, NodeId};
 use recraft_sim::event::What;
 use recraft_sim::flight::Endpoint;
@@ -113,6 +115,10 @@ impl Evidence<'_> {
             .map(|event| &event.what)
     }
 
+    pub(super) fn has_failed_check(&self) -> bool {
+        self.end.checks().violations().next().is_some()
+    }
+
     /// For how much of a time a condition holds.
     pub(super) fn time_us(&self, from_us: u64, until_us: u64, holds: impl Fn(&World) -> bool) -> u64 {
         let mut playback = self.case.start.clone();
@@ -195,6 +201,13 @@ impl Evidence<'_> {
                     self.events(*end_us, *end_us).any(|what| matches!(what, What::CommandFailed { .. }));
                 is_too_late || witness.leader().is_some() || self.end.lineage().has_ended(witness.cluster)
             }
+            // With a broken rule, a cluster can end in another way although it has promised.
+            Verdict::Dropped
+                if start.settings().makes(Mistake::TwoMergesAtOnce)
+                    && self.end.lineage().has_ended(witness.cluster) =>
+            {
+                true
+            }
             Verdict::Dropped => request_is_committed() == Some(false),
             Verdict::Unfinished if is_write => self.end.client(CLIENT).unwrap().answered == 0,
             Verdict::Unfinished => match lines.last().map(|last| &last.finding) {
@@ -216,7 +229,12 @@ impl Evidence<'_> {
             Verdict::Committed { entry, .. } => witness.is_committed_by_any_node(entry.id),
             Verdict::Overwritten { entry } => {
                 match self.end.checks().committed_entry(witness.cluster, entry.id.index) {
-                    Some(committed) => committed != entry.id,
+                    Some(committed) if committed != entry.id => true,
+                    // A broken rule can also lose a committed entry.
+                    Some(_) => {
+                        self.has_failed_check()
+                            && witness.leader().is_none_or(|leader| !leader.log().holds(entry.id))
+                    }
                     None => witness.holders(entry.id).is_empty(),
                 }
             }
@@ -327,7 +345,7 @@ impl Evidence<'_> {
         let at_us = line.at_us;
         let witness = Witness { world, cluster: self.case.cluster, seed: 0 };
         match (&line.finding, &self.case.question) {
-            (Finding::Attempts { nodes, wait, .. }, _) => {
+            (Finding::Attempts { nodes, wait, paused_us, .. }, _) => {
                 let until_us = self.answer.lines.get(index + 1).map_or(self.answer.end_us, |next| next.at_us);
                 let responder =
                     self.end.requests().of(CLIENT).unwrap().answer.as_ref().map(|reply| reply.from);
@@ -339,6 +357,7 @@ impl Evidence<'_> {
                     return false;
                 }
                 self.lasts(nodes, *wait, at_us, until_us)
+                    && self.confirms_pauses(*paused_us, at_us, until_us)
                     && nodes.iter().all(|node| self.confirms_wait(*node, *wait, at_us, until_us))
             }
             (Finding::Phase { cluster, phase, quorum }, _) => {
@@ -418,7 +437,10 @@ impl Evidence<'_> {
                 self.reports(*leader, at_us).any(|report| *report == win)
             }
             Finding::StartsAsLeader { leader } => witness.leads(*leader) && world.statistics().elections == 0,
-            Finding::Claim(Claim::CarriedAcross { leader }) => witness.leads(*leader) && won.term == 0,
+            Finding::Claim(Claim::CarriedAcross { leader }) => {
+                witness.leads(*leader)
+                    && (won.term == 0 || world.settings().makes(Mistake::CarryTermAcrossBoundary))
+            }
             _ => false,
         }
     }
@@ -467,6 +489,9 @@ impl Evidence<'_> {
                         || node.log().base() > id
                         || node.at().epoch > id.at.epoch
                         || witness.has_lost_data(node.id())
+                        // With one of these rules broken, a node can acknowledge an entry that it does not keep.
+                        || witness.world.changes_any(&[Rule::Accepts, Rule::Keep, Rule::Acknowledges])
+                        || (!witness.world.follows_the_papers() && witness.world.has_deleted_entries(node.id()))
                 };
                 leads
                     && is_its_quorum

@@ -2,7 +2,7 @@
 
 use recraft_explain::account::Account;
 use recraft_explain::claims::{Claim, Topic};
-use recraft_explain::diagnosis::{Diagnosis, Fault};
+use recraft_explain::diagnosis::{Diagnosis, Fault, Remedy};
 use recraft_explain::facts::Facts;
 use recraft_protocol::config::Stage;
 use recraft_protocol::io::{Input, Output, Timer};
@@ -49,6 +49,7 @@ const fn is_reason(claim: &Claim) -> bool {
             | Claim::Paused(_)
             | Claim::CutLinks(_)
             | Claim::DiskLoss { .. }
+            | Claim::Stranded { .. }
             | Claim::Cause(_)
     )
 }
@@ -82,7 +83,12 @@ impl Witness<'_> {
     fn applies_write(&self, world: &mut World, within_us: u64) -> bool {
         world.command(Command::Request { client: WRITER, operation: self.write() }).unwrap();
         becomes(world, within_us, |world| {
-            world.servers().filter_map(Server::node).any(|node| node.machine().sessions.contains_key(&WRITER))
+            // Without sessions, only the response shows it.
+            world.client(WRITER).unwrap().answered > 0
+                || world
+                    .servers()
+                    .filter_map(Server::node)
+                    .any(|node| node.machine().sessions.contains_key(&WRITER))
         })
     }
 
@@ -138,7 +144,10 @@ impl Witness<'_> {
         }
         let last = self.nodes().map(|node| node.log().last().index).max().unwrap_or(0).max(1);
         let merge = self.merge_in_progress();
-        !becomes(&mut world, 5 * SECOND_US, |world| {
+        // With equal timeouts, chance can end the split votes at any time. The lab only promises 20 timeouts.
+        let timeout = world.settings().timing.election;
+        let within_us = if timeout.min_us == timeout.max_us { 20 * timeout.max_us } else { 5 * SECOND_US };
+        !becomes(&mut world, within_us, |world| {
             let works = |leader: &Node| match merge {
                 Some(stage) => {
                     leader.committed_configuration().stage == Stage::Stable
@@ -203,6 +212,12 @@ impl Witness<'_> {
 
     /// A cluster that is stuck gets a reason and advice. Any other one applies a write, or is found to be stuck by then.
     pub(super) fn is_told_if_stuck(&self, diagnosis: &Diagnosis) -> bool {
+        // What a broken rule has done to the logs may be beyond every repair that the lab knows. Then it gives no advice.
+        let is_damaged = self.world.checks().violations().next().is_some()
+            || diagnosis.remedy(self.cluster) == Some(&Remedy::Unknown);
+        if is_damaged && !self.world.protocol().rulebook().off.is_empty() {
+            return true;
+        }
         if diagnosis.is_stuck(self.cluster) {
             let Account { topic, claims, .. } = Account::diagnosed(self.world, self.cluster, diagnosis);
             let has_reason = matches!(

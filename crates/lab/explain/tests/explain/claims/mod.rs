@@ -13,6 +13,7 @@ mod forecasts;
 mod question_runs;
 mod recovery;
 mod sentences;
+mod settings;
 mod topics;
 mod waits;
 mod witness;
@@ -85,24 +86,34 @@ impl Audit {
 
     fn play(&mut self, seed: u64, nth: u64) {
         let knobs = if nth % 20 == 19 { Knobs::of_baseline() } else { Knobs::default() };
-        let run = Campaign { seed, runs: nth + 1, knobs }.explore(nth).run;
-        self.origin = format!("run {nth}");
+        let mut run = Campaign { seed, runs: nth + 1, knobs }.explore(nth).run;
+        let mut name = format!("run {nth}");
+        let rng = &mut Rng::new(!(nth ^ seed));
+        if nth % 5 == 1 {
+            let line = settings::any_line(rng);
+            settings::switch_off(line, &mut run);
+            name += &format!(" without {line:?}");
+        } else if nth % 5 == 3 {
+            settings::worsen_links(&mut run, rng);
+            name += " with poor links";
+        }
+        self.origin.clone_from(&name);
         self.inquire_into(&run, &mut Rng::new(!nth));
         let rng = &mut Rng::new(nth);
-        self.origin = format!("run {nth} with other faults");
+        self.origin = format!("{name} with other faults");
         self.inquire_into(&detours::with_other_faults(&run, &mut Rng::new(nth ^ seed)), &mut Rng::new(!nth));
         let mut world = World::new(run.setup.clone());
         for timed in run.commands {
             while next_step(&mut world, timed.at_us) {
-                self.visit(nth, &world, rng);
+                self.visit(&name, &world, rng);
             }
             let _ = world.command(timed.command);
-            self.visit(nth, &world, rng);
+            self.visit(&name, &world, rng);
         }
     }
 
-    fn visit(&mut self, nth: u64, world: &World, rng: &mut Rng) {
-        self.origin = format!("run {nth}");
+    fn visit(&mut self, name: &str, world: &World, rng: &mut Rng) {
+        self.origin = name.into();
         if rng.percent(DIAGNOSED_PERCENT) {
             self.check_all(world, rng);
         } else if rng.percent(CHECKED_PERCENT) {
@@ -112,7 +123,7 @@ impl Audit {
             return;
         }
         let mut world = world.clone();
-        self.origin = format!("run {nth} with {:?}", detours::begin(&mut world, rng));
+        self.origin = format!("{name} with {:?}", detours::begin(&mut world, rng));
         let end_us = world.now_us() + rng.below(DETOUR_US);
         while next_step(&mut world, end_us) {
             self.check(&world, &Diagnosis::default(), rng);
@@ -214,6 +225,7 @@ fn describe(world: &World) -> String {
         world.cut_links().collect::<Vec<_>>(),
         world.network()
     );
+    text += &format!("  {:?}, {:?}\n", world.environment().links, world.environment().between_regions);
     text += &format!(
         "  disks {:?} {:?}, {:?}\n",
         world.environment().disk,

@@ -4,6 +4,7 @@ use recraft_protocol::keys::{KeyRange, KeyRanges};
 use recraft_protocol::machine::Operation;
 use recraft_protocol::settings::Delay;
 use recraft_protocol::types::{ClientId, ClusterId, NodeId, NodeSet};
+use recraft_rules::book::Line;
 use recraft_sim::command::{Command, Part, TimedCommand};
 use recraft_sim::environment::{Change, LinkSetup, Site};
 use recraft_sim::presets::{Preset, figure_3_parts};
@@ -34,7 +35,39 @@ pub(super) fn staged() -> Vec<Run> {
         repeated_request(),
         promotions(),
         slow_split(),
+        unusual_timers(),
+        stranded_follower(),
     ]
+}
+
+fn unusual_timers() -> Run {
+    let mut run = Run::new(Setup::one_cluster(3, 1));
+    run.setup.settings.timing.heartbeat_us = 400_000;
+    let commands = [
+        (0, Command::SetClock { node: NodeId(1), speed_ppm: 500_000 }),
+        (0, Command::SetElectionTimeout { node: NodeId(2), timeout: Some(Delay::exactly(100_000)) }),
+        (0, Command::SetEnvironment { change: Change::Patience { us: 700_000 } }),
+        (600, Command::Heal),
+    ];
+    run.commands.extend(commands.map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
+    run
+}
+
+/// The leader needs a follower that has missed an entry, and never steps back.
+pub(super) fn stranded_follower() -> Run {
+    let [n1, n2, n3] = [1, 2, 3].map(NodeId);
+    let mut run = Run::new(Setup::one_cluster(3, 1));
+    let commands = [
+        (0, Command::Crash { node: n2 }),
+        (0, Command::Timeout { node: n3 }),
+        (200, Command::Timeout { node: n1 }),
+        (300, Command::Restart { node: n2 }),
+        (400, Command::Crash { node: n3 }),
+        (500, Command::Heal),
+    ];
+    run.commands.extend(commands.map(|(ms, command)| TimedCommand { at_us: ms * 1_000, command }));
+    super::settings::switch_off(Line::StepBack, &mut run);
+    run
 }
 
 /// The end of a split needs a distant follower, so the leader holds writes back for a while.

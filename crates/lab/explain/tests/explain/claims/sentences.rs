@@ -48,6 +48,7 @@ impl Witness<'_> {
                 };
                 self.nodes().any(|other| is_ahead(other) && self.reached_by(node.id()).contains(other.id()))
             }),
+            Claim::Stranded { leader, nodes } => self.all(&nodes, |node| self.refuses_for_good(node, leader)),
             Claim::LaterTerm { leader, nodes } => self.all(&nodes, |node| node.at() > self.node(leader).at()),
             Claim::Heard { leader, nodes } => {
                 self.is_active(leader)
@@ -318,7 +319,16 @@ impl Witness<'_> {
                 };
                 world.everyone().iter().any(|node| self.has_reported(node, is_earlier))
             }
-            Note::Risk => world.everyone().iter().any(|node| self.has_lost_data(node)),
+            Note::Risk => {
+                // A broken rule can commit an entry that a majority lacks.
+                let lacks_entries = |node: &Node| {
+                    node.log().last().index < world.committed_up_to(node.cluster().unwrap_or(self.cluster))
+                };
+                world.everyone().iter().any(|node| self.has_lost_data(node))
+                    || (!world.follows_the_papers()
+                        && world.everyone().iter().any(|node| lacks_entries(self.node(node))))
+                    || world.checks().violations().next().is_some()
+            }
             Note::Held => world.is_held(),
         }
     }

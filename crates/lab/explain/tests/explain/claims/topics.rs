@@ -60,7 +60,13 @@ impl Witness<'_> {
             }
             Topic::Leads { leader, at } => self.leads(leader) && self.node(leader).at() == at,
             Topic::TwoLeaders { leader, other } => {
-                self.leads(leader) && self.leads(other) && self.node(other).at() <= self.node(leader).at()
+                self.leads(leader)
+                    && self.leads(other)
+                    && self.node(other).at() < self.node(leader).at()
+                    && !self.commits_new_entry(other)
+            }
+            Topic::RivalLeaders { leader, other } => {
+                leader != other && self.leads(leader) && self.leads(other)
             }
             Topic::Transfer { leader, to } => match self.node(leader).role() {
                 Role::Leader(leading) => leading.transfer.is_some_and(|transfer| transfer.to == to),

@@ -1,8 +1,9 @@
 //! Reads the plain state of the nodes and the events. It uses neither the steps nor anything that `explain` computes.
 
-use recraft_protocol::io::{Input, Output};
+use recraft_protocol::io::{Input, Output, Timer};
 use recraft_protocol::machine::{Command as ClientCommand, Operation};
-use recraft_protocol::message::{Body, Message};
+use recraft_protocol::message::{AppendRefusal, Body, Message};
+use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::node::{Node, Role};
 use recraft_protocol::observation::Observation;
 use recraft_protocol::quorum::Quorum;
@@ -55,7 +56,7 @@ impl Witness<'_> {
     pub(super) fn leader(&self) -> Option<&Node> {
         self.nodes()
             .filter(|node| node.is_leader() && self.nodes().all(|other| other.log().last().at <= node.at()))
-            .last()
+            .max_by_key(|node| (node.at(), self.has_quorum(node.id())))
     }
 
     pub(super) fn about(&self, cluster: ClusterId) -> Self {
@@ -85,7 +86,43 @@ impl Witness<'_> {
 
     fn followers(&self, leader: NodeId) -> NodeSet {
         let own = self.node(leader);
-        self.among(&self.reached_by(leader), |node| node.cluster() != own.cluster() || node.at() <= own.at())
+        self.among(&self.reached_by(leader), |node| {
+            node.cluster() != own.cluster() || (node.at() <= own.at() && !self.refuses_for_good(node, leader))
+        })
+    }
+
+    /// Whether a copy of the node answers with a mismatch, however often a copy of the leader tries again.
+    pub(super) fn refuses_for_good(&self, node: &Node, leader: NodeId) -> bool {
+        if self.world.follows_the_papers() && self.world.checks().violations().next().is_none() {
+            return false;
+        }
+        if node.id() != leader && node.is_leader() && node.at() == self.node(leader).at() {
+            return true;
+        }
+        let output = || Output {
+            rules: self.world.changed_rules().cloned().map(|rules| rules as _),
+            ..Output::default()
+        };
+        let mut pair = [self.node(leader).clone(), node.clone()];
+        let mut has_refused = false;
+        for _ in 0..pair[0].log().last().index + 10 {
+            let [mut sent, mut replies] = [output(), output()];
+            // The leader does not step down while it tries.
+            let mut settings = *pair[0].settings();
+            settings.extensions.check_quorum = false;
+            pair[0].set_settings(settings);
+            pair[0].handle(Input::Timer(Timer::Heartbeat), &mut sent);
+            sent.messages.iter().for_each(|message| pair[1].receive(message, &mut replies));
+            for reply in &replies.messages {
+                match reply.body {
+                    Body::AppendAccepted { .. } => return false,
+                    Body::AppendRefused { reason: AppendRefusal::Mismatch { .. } } => has_refused = true,
+                    _ => {}
+                }
+                pair[0].receive(reply, &mut output());
+            }
+        }
+        has_refused && pair[1].log() == node.log()
     }
 
     pub(super) fn has_quorum(&self, leader: NodeId) -> bool {
@@ -145,9 +182,7 @@ impl Witness<'_> {
             let appends =
                 out.observations.iter().any(|report| matches!(report, Observation::Proposed { .. }));
             let has_data = |node: &Node| node.cluster() != leader.cluster() || node.exchange().is_none();
-            let with_data = self.among(&self.reached_by(leader.id()), |node| {
-                has_data(node) && (node.cluster() != leader.cluster() || node.at() <= leader.at())
-            });
+            let with_data = self.among(&self.followers(leader.id()), has_data);
             appends && (self.world.changes_commit_quorum() || self.is_enough(leader, &with_data))
         })
     }
@@ -174,6 +209,9 @@ impl Witness<'_> {
         self.world.events().rev().any(|event| match event.what {
             What::Commanded { command: Command::LoseDisk { node } | Command::LoseEntries { node, .. } } => {
                 node == id
+            }
+            What::Observed { node, observation: Observation::Restarted { last, .. } } if node == id => {
+                last.index == 0 && self.world.settings().makes(Mistake::ForgetLogAtRestart)
             }
             _ => false,
         })
