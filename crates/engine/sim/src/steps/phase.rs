@@ -138,7 +138,10 @@ impl Phase {
     /// The phase of a cluster whose leader reaches a quorum. `None` if it has no such leader.
     #[must_use]
     pub fn under_leader(world: &World, cluster: ClusterId) -> Option<Self> {
-        let node = latest_leader(world, cluster)?;
+        Self::under(latest_leader(world, cluster)?, world, cluster)
+    }
+
+    fn under(node: &Node, world: &World, cluster: ClusterId) -> Option<Self> {
         let leader = node.id();
         if world.is_paused(leader) {
             return None;
@@ -224,13 +227,13 @@ pub fn is_in_later_term(node: &Node, leader: &Node) -> bool {
 }
 
 /// The leader of a cluster, unless a log shows that a later term has had a leader. If a broken rule has let several nodes win the
-/// same term, it is one that can commit.
+/// same term, it is one that takes writes, or else one with a quorum.
 #[must_use]
 pub fn latest_leader(world: &World, cluster: ClusterId) -> Option<&Node> {
-    let works =
-        |node: &Node| !world.is_paused(node.id()) && world.commits_with(node, &followers(node, world));
-    let by_rank =
-        |one: &&Node, other: &&Node| one.at().cmp(&other.at()).then_with(|| works(one).cmp(&works(other)));
+    let service = |node: &Node| Phase::under(node, world, cluster).map(Phase::takes_writes);
+    let by_rank = |one: &&Node, other: &&Node| {
+        one.at().cmp(&other.at()).then_with(|| service(one).cmp(&service(other)))
+    };
     let Some(leader) = world.nodes_in(cluster).filter(|node| node.is_leader()).max_by(by_rank) else {
         return world.excluded_leader(cluster);
     };

@@ -30,6 +30,8 @@ use trial::{Trial, commits};
 
 /// For how many election timeouts a diagnosis without a stuck cluster holds at most.
 const TIMEOUTS_VALID: u64 = 5;
+/// With short timeouts, many elections can fail in a moment. A cluster that gets a leader within this time is not stuck.
+const WAITED_US_MIN: u64 = 5_000_000;
 
 /// The clusters that make no progress unless the user acts. A held world is judged as if it were released.
 #[derive(Default)]
@@ -115,6 +117,7 @@ fn stuck_until(world: &World, cluster: ClusterId) -> Option<u64> {
         return None;
     }
     let mut trial = Trial::new(world, cluster, if world.is_held() { &[Fault::Held] } else { &[] });
+    trial.earliest_end_us = world.now_us() + WAITED_US_MIN;
     let mut has_tried_repairs = false;
     while trial.advance() {
         if has_progressed(world, &trial.world, cluster) {
@@ -124,7 +127,7 @@ fn stuck_until(world: &World, cluster: ClusterId) -> Option<u64> {
             return Some(u64::MAX);
         }
         // Something slow is still on its way. It is not worth waiting for if a repair helps at once.
-        if trial.is_late() && !has_tried_repairs {
+        if trial.is_late() && trial.world.now_us() >= trial.earliest_end_us && !has_tried_repairs {
             has_tried_repairs = true;
             if !trial.lacks_quorum(cluster) && has_quick_repair(world, cluster) {
                 return Some(trial.world.now_us());

@@ -13,17 +13,19 @@ pub(super) fn has_lost_data(world: &World) -> bool {
 }
 
 /// Whether a node that lacks committed entries is electable after these repairs for `cluster`. Another cluster counts if the
-/// repairs are what puts it at risk, as they do by releasing a held world.
+/// repairs are what puts it at risk, as they do by releasing a held world or by speeding up its messages.
 pub(super) fn is_risky(world: &World, cluster: ClusterId, repaired: &[Fault]) -> bool {
     // A rule that stays broken is watched by the checks of the trials.
     if !has_lost_data(world) && !repaired.contains(&Fault::Rules) {
         return false;
     }
     let after = after_repair(world, repaired);
+    let speeds_up = |fault: &Fault| matches!(fault, Fault::Latency(_) | Fault::Environment);
+    let frees_all = world.is_held() || repaired.iter().any(speeds_up);
     let mut live = world.lineage().live().map(|record| record.cluster);
     live.any(|other| {
         is_at_risk(world, &after, other)
-            && (other == cluster || world.is_held() || !is_at_risk(world, world, other))
+            && (other == cluster || frees_all || !is_at_risk(world, world, other))
     })
 }
 

@@ -41,6 +41,8 @@ pub(super) struct Trial {
     /// How many messages had been sent at the last look.
     messages_seen: u64,
     effort_max: u64,
+    /// It goes on at least until this time, even if it has waited enough.
+    pub(super) earliest_end_us: u64,
 }
 
 impl Trial {
@@ -65,7 +67,17 @@ impl Trial {
         let busy_until_us = timers.map(|timer| timer.due_us).fold(arrived_us, u64::max);
         let messages_seen = world.flights().next().map_or(world.messages_sent(), |oldest| oldest.id.0 - 1);
         let effort_max = world.effort() + EFFORT_MAX;
-        Self { world, start_us, nodes, timeout_us, arrived_us, busy_until_us, messages_seen, effort_max }
+        Self {
+            world,
+            start_us,
+            nodes,
+            timeout_us,
+            arrived_us,
+            busy_until_us,
+            messages_seen,
+            effort_max,
+            earliest_end_us: 0,
+        }
     }
 
     /// Runs on for a moment. Returns `false` if the trial has ended.
@@ -78,7 +90,7 @@ impl Trial {
             }
         }
         self.messages_seen = self.world.messages_sent();
-        if self.has_waited_enough() {
+        if self.has_waited_enough() && self.world.now_us() >= self.earliest_end_us {
             return false;
         }
         let look_us = self.world.now_us() + self.timeout_us / LOOKS_PER_TIMEOUT;

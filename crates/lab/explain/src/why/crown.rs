@@ -138,8 +138,8 @@ impl Election {
             self.candidates.iter().filter(|(cluster, _)| Some(*cluster) == cluster_of(leader, world))
         {
             match line.finding {
-                // A node that lags behind can stand for a term that has had a leader.
-                Finding::Candidate { at, .. } if Some(at) <= self.last_led => {}
+                // A node that lags behind can stand for a term that has had a leader, or in an epoch that has ended.
+                Finding::Candidate { at, .. } if Some(at) <= self.last_led || at.epoch < term.epoch => {}
                 Finding::Candidate { at, .. } if at < term => {
                     failed_terms.insert(at);
                     first_failure_us.get_or_insert(line.at_us);

@@ -98,7 +98,7 @@ impl CauseCheck {
             let mut parts = Vec::new();
             for part in if are_few { cause.parts() } else { vec![cause.clone()] } {
                 let suspect = Suspect::of(&part, &(time.start..answer.end_us), pins, world);
-                parts.push((part, suspect.and_then(|suspect| number_of(suspect, &mut suspects))));
+                parts.push((part, suspect.and_then(|suspect| number_of(&suspect, &mut suspects))));
             }
             found.push(Found { at_us, parts, needs_proof });
         }
@@ -203,11 +203,11 @@ fn end_of_replays(question: &Question, answer: &Answer) -> u64 {
 }
 
 /// Adds a suspect if it is new. `None` if there are too many.
-fn number_of(suspect: Suspect, suspects: &mut Vec<Suspect>) -> Option<usize> {
-    if !suspects.contains(&suspect) && suspects.len() < SUSPECTS_MAX {
+fn number_of(suspect: &Suspect, suspects: &mut Vec<Suspect>) -> Option<usize> {
+    if !suspects.contains(suspect) && suspects.len() < SUSPECTS_MAX {
         suspects.push(suspect.clone());
     }
-    suspects.iter().position(|known| *known == suspect)
+    suspects.iter().position(|known| known == suspect)
 }
 
 impl Found {

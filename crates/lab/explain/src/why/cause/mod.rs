@@ -190,6 +190,7 @@ impl Cause {
             | (Self::Paused(own), Self::Paused(nodes))
             | (Self::LostData(own), Self::LostData(nodes))
             | (Self::SlowSnapshots(own), Self::SlowSnapshots(nodes))
+            | (Self::Stranded { nodes: own, .. }, Self::Stranded { nodes, .. })
             | (Self::SlowDisks(own), Self::SlowDisks(nodes)) => nodes.is_subset(own),
             (Self::Down(own), Self::LeaderDown { leader })
             | (Self::Paused(own), Self::LeaderPaused { leader }) => own.contains(*leader),
@@ -203,7 +204,6 @@ impl Cause {
                 own.iter().filter(holds_one).count() == sides.len()
             }
             (Self::ClientCutOff { client: own, .. }, Self::ClientCutOff { client, .. }) => own == client,
-            (Self::Stranded { nodes: own, .. }, Self::Stranded { nodes, .. }) => nodes.is_subset(own),
             (Self::LaterTerm { leader: own, .. }, Self::LaterTerm { leader, .. }) => own == leader,
             (Self::Latency { links: own, latency: worst }, Self::Latency { links, latency }) => {
                 own.contains(links) && worst.max_us >= latency.max_us

@@ -196,7 +196,7 @@ impl Links {
         match self {
             Self::All => {}
             Self::BetweenRegions => {
-                replace(environment.between_regions, &|setup| Change::BetweenRegions { setup })
+                replace(environment.between_regions, &|setup| Change::BetweenRegions { setup });
             }
             Self::Between { from, to, both } => {
                 let directions = if *both { vec![(from, to), (to, from)] } else { vec![(from, to)] };

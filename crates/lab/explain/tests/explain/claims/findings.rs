@@ -5,8 +5,7 @@ use recraft_explain::why::{Answer, Cause, Finding, Inquiry, Question, TimedFindi
 use recraft_protocol::io::Timer;
 use recraft_protocol::mistakes::Mistake;
 use recraft_protocol::node::{Node, Role};
-use recraft_protocol::observation::{Leadership, Observation};
-use recraft_protocol::rules::Rule;
+use recraft_protocol::observation::{CommitEvidence, Leadership, Observation};
 use recraft_protocol::types::{EpochTerm, LogId, NodeId};
 use recraft_sim::event::What;
 use recraft_sim::flight::Endpoint;
@@ -167,12 +166,7 @@ impl Evidence<'_> {
             return at_us <= *end_us && witness.is_up_to_date(node) == (*verdict == Verdict::CaughtUp);
         }
         if let Question::Downtime { key, .. } = &self.case.question {
-            let is_writable = |world: &World| {
-                let mut owners = world.lineage().live().filter(|record| record.ranges.contains(key));
-                owners.any(|record| Witness { world, cluster: record.cluster, seed: 0 }.takes_writes())
-            };
-            let has_ended = *verdict == Verdict::Took { us: end_us - start.now_us() };
-            return self.time_us(0, *end_us, is_writable) == 0 && is_writable(self.end) == has_ended;
+            return self.confirms_downtime(key);
         }
         match verdict {
             Verdict::CaughtUp => false,
@@ -227,17 +221,7 @@ impl Evidence<'_> {
                 .leader()
                 .is_none_or(|leader| !self.end.can_commit(leader.id()) || !witness.has_quorum(leader.id())),
             Verdict::Committed { entry, .. } => witness.is_committed_by_any_node(entry.id),
-            Verdict::Overwritten { entry } => {
-                match self.end.checks().committed_entry(witness.cluster, entry.id.index) {
-                    Some(committed) if committed != entry.id => true,
-                    // A broken rule can also lose a committed entry.
-                    Some(_) => {
-                        self.has_failed_check()
-                            && witness.leader().is_none_or(|leader| !leader.log().holds(entry.id))
-                    }
-                    None => witness.holders(entry.id).is_empty(),
-                }
-            }
+            Verdict::Overwritten { entry } => self.is_overwritten(entry.id, &witness),
             Verdict::Uncommitted { entry } => !witness.is_committed(entry.id),
             Verdict::Unwritable => {
                 let heirs = self.end.lineage().descendants(witness.cluster);
@@ -245,6 +229,27 @@ impl Evidence<'_> {
                 live.any(|record| !witness.about(record.cluster).takes_writes())
             }
             Verdict::Described => start.now_us() == *end_us,
+        }
+    }
+
+    fn confirms_downtime(&self, key: &str) -> bool {
+        let Answer { verdict, end_us, .. } = self.answer;
+        let is_writable = |world: &World| {
+            let mut owners = world.lineage().live().filter(|record| record.ranges.contains(key));
+            owners.any(|record| Witness { world, cluster: record.cluster, seed: 0 }.takes_writes())
+        };
+        let has_ended = *verdict == Verdict::Took { us: end_us - self.case.start.world.now_us() };
+        self.time_us(0, *end_us, is_writable) == 0 && is_writable(self.end) == has_ended
+    }
+
+    fn is_overwritten(&self, id: LogId, witness: &Witness) -> bool {
+        match self.end.checks().committed_entry(witness.cluster, id.index) {
+            Some(committed) if committed != id => true,
+            // A broken rule can also lose a committed entry.
+            Some(_) => {
+                self.has_failed_check() && witness.leader().is_none_or(|leader| !leader.log().holds(id))
+            }
+            None => witness.holders(id).is_empty(),
         }
     }
 
@@ -489,14 +494,16 @@ impl Evidence<'_> {
                         || node.log().base() > id
                         || node.at().epoch > id.at.epoch
                         || witness.has_lost_data(node.id())
-                        // With one of these rules broken, a node can acknowledge an entry that it does not keep.
-                        || witness.world.changes_any(&[Rule::Accepts, Rule::Keep, Rule::Acknowledges])
-                        || (!witness.world.follows_the_papers() && witness.world.has_deleted_entries(node.id()))
                 };
+                // With a broken rule, a node can acknowledge an entry that it does not keep.
+                let is_deceived = !witness.world.follows_the_papers()
+                    && self.reports(*leader, line.at_us).any(|report| {
+                        matches!(report, Observation::Committed { how: CommitEvidence::Counted { holders: own, .. }, .. } if own == holders)
+                    });
                 leads
                     && is_its_quorum
                     && quorum.is_met_by(holders)
-                    && witness.all(holders, has_it)
+                    && (witness.all(holders, has_it) || is_deceived)
                     && self.reports(*leader, line.at_us).any(is_commit)
             }
             Finding::Commits { node } => {
@@ -508,7 +515,12 @@ impl Evidence<'_> {
                         self.reports(node, line.at_us)
                             .any(|report| matches!(report, Observation::Truncated { .. }))
                     })
-                    && leader.is_none_or(|leader| witness.node(leader).at() > id.at)
+                    && leader.is_none_or(|leader| {
+                        // With a broken rule, the entries can also come from an earlier leader, or from one of the same term.
+                        let is_its_entry = |report: &Observation| matches!(report, Observation::Appended { from, .. } if *from == leader);
+                        witness.node(leader).at() > id.at
+                            || (!witness.world.follows_the_papers() && nodes.iter().any(|node| self.reports(node, line.at_us).any(is_its_entry)))
+                    })
             }
             Finding::Claim(Claim::OldTerm { leader, at, .. }) => {
                 leads_in(*leader, *at)

@@ -11,6 +11,7 @@ use recraft_protocol::node::Node;
 use recraft_protocol::quorum::Quorum;
 use recraft_protocol::types::{ClientId, EpochTerm, NodeId};
 use recraft_sim::command::Command;
+use recraft_sim::flight::Endpoint;
 use recraft_sim::placement::Clients;
 use recraft_sim::server::Server;
 use recraft_sim::world::World;
@@ -144,10 +145,7 @@ impl Witness<'_> {
         }
         let last = self.nodes().map(|node| node.log().last().index).max().unwrap_or(0).max(1);
         let merge = self.merge_in_progress();
-        // With equal timeouts, chance can end the split votes at any time. The lab only promises 20 timeouts.
-        let timeout = world.settings().timing.election;
-        let within_us = if timeout.min_us == timeout.max_us { 20 * timeout.max_us } else { 5 * SECOND_US };
-        !becomes(&mut world, within_us, |world| {
+        !becomes(&mut world, 5 * SECOND_US, |world| {
             let works = |leader: &Node| match merge {
                 Some(stage) => {
                     leader.committed_configuration().stage == Stage::Stable
@@ -155,8 +153,18 @@ impl Witness<'_> {
                 }
                 None => leader.has_committed_in_term() && leader.commit() > last,
             };
+            let has_clients = |leader: &Node| {
+                let way = world.environment().way(
+                    Endpoint::Client(WRITER),
+                    Endpoint::Node(leader.id()),
+                    world.network(),
+                );
+                way.loss_ppm < 1_000_000
+            };
             world.lineage().has_ended(self.cluster)
-                || self.leaders(world).any(|leader| works(leader) && world.can_commit(leader.id()))
+                || self
+                    .leaders(world)
+                    .any(|leader| works(leader) && world.can_commit(leader.id()) && has_clients(leader))
         })
     }
 
