@@ -77,7 +77,7 @@ fn the_links_between_regions_are_a_cause_and_a_crash_that_changes_nothing_is_not
     for rest in
         ["at 600ms k1 puts apple = red at n1", "at 1100ms crash n2\nat 1150ms k2 puts pear = green at n1"]
     {
-        assert_eq!(causes_of_write(&start, rest)[..2], ["Messages between regions take 70–80 ms."]);
+        assert_eq!(causes_of_write(&start, rest), ["Messages between regions take 70–80 ms."]);
     }
 }
 
