@@ -12,6 +12,7 @@ mod trial;
 use std::cell::OnceCell;
 use std::ops::Range;
 
+use recraft_protocol::config::Stage;
 use recraft_protocol::node::Node;
 use recraft_protocol::table::Table;
 use recraft_protocol::types::{ClusterId, NodeId};
@@ -120,7 +121,7 @@ fn stuck_until(world: &World, cluster: ClusterId) -> Option<u64> {
     trial.earliest_end_us = world.now_us() + WAITED_US_MIN;
     let mut has_tried_repairs = false;
     while trial.advance() {
-        if has_progressed(world, &trial.world, cluster) {
+        if has_progressed(world, &trial.world, cluster) || has_served_briefly(world, &trial.world, cluster) {
             return None;
         }
         if trial.is_hopeless(cluster) {
@@ -140,6 +141,16 @@ fn stuck_until(world: &World, cluster: ClusterId) -> Option<u64> {
     } else {
         None
     }
+}
+
+/// Whether a leader has committed a new entry since the start. It may have lost its office again before the trial looked.
+fn has_served_briefly(start: &World, world: &World, cluster: ClusterId) -> bool {
+    let committed = world.committed_up_to(cluster);
+    start.nodes_in(cluster).next().is_some()
+        && start.nodes_in(cluster).all(|node| {
+            let waits_for_merge = matches!(node.configuration().stage, Stage::MergePrepared(_));
+            node.log().last().index < committed && !waits_for_merge && world.clients_reach(node.id())
+        })
 }
 
 /// Whether a write to some disk lasts so long that nobody would wait for it.

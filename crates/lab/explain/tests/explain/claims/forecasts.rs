@@ -139,7 +139,10 @@ impl Witness<'_> {
     /// Without help, the cluster does not finish its merge, or does not commit anything once its old messages have arrived.
     pub(super) fn stays_stuck(&self) -> bool {
         let mut world = self.released_copy();
-        if world.network().loss_ppm == 1_000_000 {
+        let environment = world.environment();
+        let has_own_loss = environment.between_regions.loss_ppm.is_some()
+            || environment.links.iter().any(|link| link.setup.loss_ppm.is_some());
+        if world.network().loss_ppm == 1_000_000 && !has_own_loss {
             // A single member can still commit by itself, but no client reaches it.
             return self.commits_no_new_write();
         }
