@@ -147,3 +147,55 @@ fn the_card_of_a_bar_names_the_keys_that_it_follows() {
     );
     assert!(lab.text("why-bar").starts_with("The bar at 1.03 s shows only 1.5 ms of this"));
 }
+
+#[test]
+fn a_partition_that_only_cuts_off_crashed_nodes_does_not_hide_their_crashes() {
+    let rest = "at 300ms partition n1 | n2 | n3\nat 320ms crash n2 n3\nat 350ms k1 puts apple = red at n1
+        at 1s heal\nrestart n2 n3";
+    assert_eq!(
+        causes_of_write(THREE, rest),
+        [
+            "n2 and n3 are down. A partition separates these groups: {n1}, {n2} and {n3}. Removing only one of these changes little."
+        ]
+    );
+}
+
+#[test]
+fn a_cut_that_would_only_matter_without_the_other_faults_is_dropped() {
+    let rest =
+        "at 300ms crash n5\nat 350ms crash n4\nat 400ms pause n3\nat 420ms cut n2 -> n3\nat 600ms crash n1";
+    let start = FIVE.replace("at 0ms", "set link n1 <-> n2 loss 20%\nat 0ms");
+    let mut lab = Lab::at_ms(&with_seed(&start, 5, rest), 2_000);
+    lab.open_item(LaneItem::Downtime(400_000));
+    assert_eq!(lab.causes(), ["n3 is paused.", "n4 and n5 are down."]);
+}
+
+#[test]
+fn links_that_only_move_a_downtime_are_no_cause_by_themselves() {
+    let scenario = "recraft scenario 1\nseed 5\nchance keyed\ncluster c1 of n1 n2 n3 with keys up to m
+        cluster c2 of n4 n5 n6 with keys from m\nregion east n1 n2 n3 | west n4 n5 n6
+        set links between regions latency 100ms to 120ms\nat 0ms n1 times out\nn4 times out\nat 290ms crash n6
+        at 300ms merge c1 with c2\nat 600ms k1 puts pear = red";
+    let mut lab = Lab::at_ms(scenario, 2_400);
+    let downtimes = lab.session().lanes().now().tracks.downtimes(&(500_000..2_400_000));
+    lab.open_item(LaneItem::Downtime(downtimes[1].time.start));
+    assert!(lab.text("why-question").contains("keys from m last 580 ms"), "{}", lab.text("why-question"));
+    assert_eq!(
+        lab.causes()[0],
+        "Messages between regions take 100–120 ms. n6 is down. Removing only one of these changes little."
+    );
+}
+
+#[test]
+fn a_slow_disk_or_a_crash_is_a_cause_if_it_makes_the_quorum_need_a_poor_link() {
+    let with = |settings: &str| THREE.replace("at 0ms", &format!("{settings}\nat 0ms"));
+    let write = "at 600ms k1 puts apple = red at n1";
+    assert_eq!(
+        causes_of_write(&with("set n2 disk 120ms\nset link n3 -> n1 latency 140ms to 150ms"), write),
+        ["Messages on the link n3 → n1 take 140–150 ms.", "n2 waits for a slow disk."]
+    );
+    let lossy = with("set loss 30%, latency 20ms to 30ms");
+    let mut lab = Lab::at_ms(&with_seed(&lossy, 5, &format!("at 500ms crash n3\n{write}")), 2_500);
+    lab.open_pin("write");
+    assert!(lab.causes().contains(&"n3 is down.".to_owned()), "{:?}", lab.causes());
+}

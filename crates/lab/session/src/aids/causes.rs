@@ -305,11 +305,7 @@ impl Measure {
                     _ => Some(time.end.saturating_sub(time.start)),
                 }
             }
-            Self::Downtime { key } => {
-                let downtimes = probe.tracks.as_ref()?.downtimes(time);
-                let own = downtimes.iter().filter(|downtime| downtime.keys.contains(key));
-                Some(own.map(|downtime| downtime.time.end - downtime.time.start).sum())
-            }
+            Self::Downtime { key } => Some(downtime_us(key, time, probe.tracks.as_ref()?)),
             Self::Standstill { key, is_stuck } => {
                 let world = probe.rerun.world();
                 let owner = world.lineage().live().find(|record| record.ranges.contains(key))?;
@@ -322,6 +318,23 @@ impl Measure {
             }
         }
     }
+}
+
+/// For how long a key cannot be written in this time. A downtime that reaches into it counts from its own start, because a replay has
+/// saved nothing if the same downtime only comes earlier.
+fn downtime_us(key: &str, time: &Range<u64>, tracks: &Tracks) -> u64 {
+    let earliest_us = time.start.saturating_sub(time.end.saturating_sub(time.start));
+    let downtimes = tracks.downtimes(&(earliest_us..time.end));
+    let mut from_us = u64::MAX;
+    let mut total_us = 0;
+    for downtime in downtimes.iter().rev().filter(|downtime| downtime.keys.contains(key)) {
+        if downtime.time.end <= time.start && downtime.time.end != from_us {
+            break;
+        }
+        from_us = downtime.time.start;
+        total_us += downtime.time.end - from_us;
+    }
+    total_us
 }
 
 impl Trial {

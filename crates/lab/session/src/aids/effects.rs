@@ -70,12 +70,14 @@ impl Costs {
             }
         }
         idle.retain(|suspect| needed.contains(suspect));
-        let joint = match idle[..] {
-            // It is hidden by faults that save little, too.
-            [_] if share(rest_us) <= 1 => needed,
-            // It would only delay a run without the others, but it does not delay this one.
-            [_] => Vec::new(),
-            _ => idle,
+        let joint = if idle.len() > 1 && self.of(&idle)? + margin_us < own_us {
+            idle
+        } else if share(rest_us) <= 1 {
+            // They are hidden by faults that save little, too.
+            needed
+        } else {
+            // They would only delay a run without the others, but they do not delay this one.
+            Vec::new()
         };
         for suspect in joint {
             effects[suspect] = Effect::Joint(share(own_us.saturating_sub(rest_us - least_us)));
@@ -91,7 +93,7 @@ mod tests {
     /// `cost_ms` gets which suspects are present.
     fn effects<const N: usize>(cost_ms: impl Fn([bool; N]) -> u64) -> Vec<Effect> {
         let mut costs = Costs::default();
-        for _ in 0..=2 * N + 3 {
+        for _ in 0..=2 * N + 4 {
             match costs.effects(N, &[]) {
                 Ok(effects) => return effects,
                 Err(without) => {
@@ -119,6 +121,13 @@ mod tests {
     fn a_fault_that_only_adds_a_little_does_not_hide_another_one() {
         let effects = effects(|[cut, down]| (950 * u64::from(cut)).max(900 * u64::from(down)));
         assert_eq!(effects, [Effect::Joint(4), Effect::Joint(4)]);
+    }
+
+    #[test]
+    fn two_faults_within_a_longer_one_have_no_effect() {
+        let effects =
+            effects(|[long, one, other]| (900 * u64::from(long)).max(300 * u64::from(one || other)));
+        assert_eq!(effects, [Effect::Alone(3), Effect::None, Effect::None]);
     }
 
     #[test]

@@ -530,11 +530,15 @@ fn awaits_order(node: NodeId, world: &World) -> bool {
 
 /// What cuts these nodes off from each other, as far as they are up. With a `hub`, only its own links count.
 pub(super) fn cuts(nodes: &NodeSet, hub: Option<NodeId>, world: &World) -> Vec<Cause> {
-    let up = running(nodes, world);
+    cuts_among(&running(nodes, world), hub, world)
+}
+
+/// The same for all of these nodes, even if they are down.
+fn cuts_among(nodes: &NodeSet, hub: Option<NodeId>, world: &World) -> Vec<Cause> {
     let mut causes = Vec::new();
     let groups = world.partition().unwrap_or_default();
-    let mut sides: Vec<NodeSet> = groups.iter().map(|group| group.intersection(&up)).collect();
-    sides.push(groups.iter().fold(up.clone(), |rest, group| rest.without(group)));
+    let mut sides: Vec<NodeSet> = groups.iter().map(|group| group.intersection(nodes)).collect();
+    sides.push(groups.iter().fold(nodes.clone(), |rest, group| rest.without(group)));
     sides.retain(|side| !side.is_empty());
     sides.order_by_key(NodeSet::first);
     let mut cut = Vec::new();

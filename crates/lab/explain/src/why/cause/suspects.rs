@@ -15,7 +15,7 @@ use recraft_sim::setup::NetworkSetup;
 use recraft_sim::steps::{Phase, Reconfiguration};
 use recraft_sim::world::{USUAL_PPM, World};
 
-use super::{Cause, Links, has_slow_disk, of_absent_voters, voters};
+use super::{Cause, Links, cuts, cuts_among, has_slow_disk, has_slow_write, of_absent_voters, voters};
 
 /// What can delay these clusters at present. They are several in a merge.
 pub(in crate::why) fn of_clusters(clusters: &[ClusterId], events: &[&What], world: &World) -> Vec<Cause> {
@@ -26,12 +26,23 @@ pub(in crate::why) fn of_clusters(clusters: &[ClusterId], events: &[&What], worl
     }
     let nodes = clusters.iter().fold(NodeSet::new(), |all, &cluster| all.union(&voters(cluster, world)));
     let is_voter = |end| matches!(end, Endpoint::Node(node) if nodes.contains(node));
-    suspects.extend(of_losses(events, world, |from, to| is_voter(from) && is_voter(to)));
+    let losses = of_losses(events, world, |from, to| is_voter(from) && is_voter(to));
+    let has_lost_message = !losses.is_empty();
+    suspects.extend(losses);
     for &cluster in clusters {
         let phase = Phase::of(world, cluster);
-        if phase.working_leader().is_none() {
-            suspects.extend(of_timers(cluster, world));
-            suspects.extend(of_links_to_rivals(cluster, world));
+        match phase.working_leader() {
+            None => {
+                suspects.extend(of_timers(cluster, world));
+                suspects.extend(of_links_to_rivals(cluster, world));
+                suspects.extend(of_hidden_cuts(cluster, world));
+            }
+            // An absent voter could have made up for the loss.
+            Some(leader) if has_lost_message => {
+                let contacts = world.contacts(leader).map(Node::id).collect();
+                suspects.extend(of_absent_voters(leader, &voters(cluster, world), &contacts, world));
+            }
+            Some(_) => {}
         }
         suspects.extend(of_needed_links(cluster, phase, &nodes, world));
     }
@@ -80,6 +91,15 @@ fn of_losses(events: &[&What], world: &World, matters: impl Fn(Endpoint, Endpoin
         }
     }
     suspects
+}
+
+/// The cuts that would keep nodes away even if they had not crashed. Unless a replay leaves both out, the crashes seem harmless.
+fn of_hidden_cuts(cluster: ClusterId, world: &World) -> Vec<Cause> {
+    let voters = voters(cluster, world);
+    let visible = cuts(&voters, None, world);
+    let mut hidden = cuts_among(&voters, None, world);
+    hidden.retain(|cause| !visible.contains(cause));
+    hidden
 }
 
 /// The timers that decide when a cluster loses its leader, and when it gets the next one.
@@ -158,7 +178,7 @@ fn of_needed_links(cluster: ClusterId, phase: Phase, nodes: &NodeSet, world: &Wo
     suspects
 }
 
-/// The slow or lossy links without which a node has no quorum, and the faults that keep its other voters away.
+/// The slow or lossy links without which a node has no quorum, and the disks and faults that keep its other voters away.
 fn of_slow_quorum(node: &Node, world: &World) -> Vec<Cause> {
     let quorum = if node.is_leader() { node.commit_quorum() } else { node.election_quorum() };
     let voters = quorum.voters();
@@ -174,6 +194,10 @@ fn of_slow_quorum(node: &Node, world: &World) -> Vec<Cause> {
     }
     if suspects.is_empty() || quorum.is_met_by(&quick) || !quorum.is_met_by(&contacts) {
         return Vec::new();
+    }
+    let disks: NodeSet = contacts.iter().filter(|&voter| has_slow_write(voter, world)).collect();
+    if !disks.is_empty() {
+        suspects.push(Cause::SlowDisks(disks));
     }
     suspects.extend(of_absent_voters(node.id(), &voters, &contacts, world));
     suspects
