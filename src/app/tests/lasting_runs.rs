@@ -186,18 +186,16 @@ fn the_next_student_finds_no_runs() {
 
 #[test]
 fn the_browser_is_asked_once_to_keep_the_storage_when_someone_returns_to_their_work() {
-    let visit = |tab, later_us| {
+    let requests_after = |tab, later_us, inputs| {
         BROWSER.with_borrow_mut(|browser| browser.opened_at_us += later_us);
-        let lab = Lab::in_tab(tab, "?preset=three");
-        (lab, BROWSER.with_borrow(|browser| browser.requests_to_keep))
+        Lab::in_tab(tab, "?preset=three").run(inputs);
+        BROWSER.with_borrow(|browser| browser.requests_to_keep)
     };
-    Lab::open("");
-    let (mut lab, requests) = visit(1, DAY_US);
-    assert_eq!(requests, 0, "there is no work yet");
-    lab.run("1 c reload");
-    assert_eq!(visit(2, 600_000_000).1, 0, "ten minutes later, it is the same visit");
-    assert_eq!(visit(3, DAY_US).1, 1);
-    assert_eq!(visit(4, DAY_US).1, 1);
+    assert_eq!(requests_after(0, 0, ""), 0);
+    assert_eq!(requests_after(1, DAY_US, "1 c reload"), 0, "the work is new");
+    assert_eq!(requests_after(2, 600_000_000, ""), 0, "ten minutes later, it is the same visit");
+    assert_eq!(requests_after(3, DAY_US, ""), 1);
+    assert_eq!(requests_after(4, DAY_US, ""), 1);
 }
 
 #[test]

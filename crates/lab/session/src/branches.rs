@@ -178,7 +178,8 @@ mod tests {
         let network = NetworkSetup { loss_ppm: 50_000, ..session.world().network() };
         session.act(Action::Do(Command::SetNetwork { network }));
         assert_eq!(name(&session), "With: message loss 5 %");
-        session.act(Action::Travel(Travel::Undo));
+        session.before_commands(0);
+        session.act(Action::Travel(Travel::LeaveOut));
         assert_eq!(name(&session), "Without: message loss 5 %");
     }
 }

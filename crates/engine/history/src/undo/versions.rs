@@ -18,7 +18,7 @@ pub struct VersionId(usize);
 pub(super) struct Versions {
     list: Vec<Version>,
     /// The last one in full, so that the next one does not need all patches.
-    last: Option<SavedBranch>,
+    last: Option<Box<SavedBranch>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -118,7 +118,8 @@ impl Versions {
     }
 
     pub(super) fn add(&mut self, branch: &SavedBranch) -> VersionId {
-        let last = self.last.replace(branch.clone()).map(|last| Lists::default().version_for(last));
+        let last =
+            self.last.replace(Box::new(branch.clone())).map(|last| Lists::default().version_for(*last));
         let version = last.iter().fold(Lists::default(), Lists::followed_by).version_for(branch.clone());
         self.list.push(version);
         VersionId(self.list.len() - 1)
@@ -155,7 +156,7 @@ impl Versions {
 
     fn of(list: Vec<Version>) -> Self {
         let lists = list.iter().fold(Lists::default(), Lists::followed_by);
-        let last = list.last().map(|version| lists.branch_in(&version.shell));
+        let last = list.last().map(|version| Box::new(lists.branch_in(&version.shell)));
         Self { list, last }
     }
 }
