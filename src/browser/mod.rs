@@ -92,7 +92,6 @@ pub use {
     result::tell_result,
     save::save,
     sections::prevent_default,
-    storage::ask_to_keep_storage,
     update::prepare_update,
     words::reload,
     worker::{Worker, now_ms, opened_at_us},
@@ -100,9 +99,9 @@ pub use {
 
 #[cfg(test)]
 pub use simulated::{
-    FrameLoop, MarkdownParser, Media, Timeout, Worker, ask_to_keep_storage, click_count, entry, fetch,
-    fresh_seed, is_embedded, now_ms, opened_at_us, pack, place, prepare_update, prevent_default, push_entry,
-    query, reload, replace_entry, save, tell_result, value_of,
+    FrameLoop, MarkdownParser, Media, Timeout, Worker, click_count, entry, fetch, fresh_seed, is_embedded,
+    now_ms, opened_at_us, pack, place, prepare_update, prevent_default, push_entry, query, reload,
+    replace_entry, save, tell_result, value_of,
 };
 
 /// The milliseconds since 1970.

@@ -33,8 +33,6 @@ pub struct Browser {
     pub is_offline: bool,
     /// How often the page has asked to be loaded again.
     pub reloads: u32,
-    /// How often the page has asked the browser to keep the storage.
-    pub requests_to_keep: u32,
     pub now_ms: f64,
     /// When the page was loaded. It tells two visits apart.
     pub opened_at_us: u64,
@@ -169,10 +167,6 @@ pub fn prepare_update(then: impl FnOnce(bool) + 'static) {
 
 pub fn reload() {
     BROWSER.with_borrow_mut(|browser| browser.reloads += 1);
-}
-
-pub fn ask_to_keep_storage() {
-    BROWSER.with_borrow_mut(|browser| browser.requests_to_keep += 1);
 }
 
 /// This browser has no compression.

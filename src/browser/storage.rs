@@ -39,7 +39,7 @@ pub fn keys(storage: Storage) -> Vec<String> {
 }
 
 /// Asks the browser not to delete the storage by itself. It may refuse, or ask the user.
-pub fn ask_to_keep_storage() {
+pub fn persist() {
     // Without HTTPS, the browser has no manager of the storage.
     if let Some(window) = super::window()
         && window.is_secure_context()

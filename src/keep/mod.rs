@@ -33,9 +33,9 @@ mod typed_text;
 use std::cell::Cell;
 
 #[cfg(not(test))]
-use crate::browser::storage::{get, keys, set};
+use crate::browser::storage::{get, keys, persist, set};
 #[cfg(test)]
-use test_storage::{get, keys, set};
+use test_storage::{get, keys, persist, set};
 
 use crate::browser::Listener;
 use crate::browser::storage::{Storage, on_change};
@@ -46,7 +46,7 @@ pub use persistence::protect_work;
 pub use runs::{RUN_CHARACTERS_MAX, RUNS_MAX, RunKey, run_keys, store_run};
 pub use student::{Student, forget_student};
 #[cfg(test)]
-pub use test_storage::{make_full, make_local_full, use_tab};
+pub use test_storage::{make_full, make_local_full, requests_to_persist, use_tab};
 pub use things::*;
 pub use typed_text::{TextKey, TypedText, types_over};
 

@@ -1,7 +1,7 @@
 //! Asks the browser to keep the storage. Otherwise, it may delete it when space runs short, and Safari does so after a week without
 //! a visit. Some browsers pass the question on to the user, so the lab asks only once, and only people who have come back to their work.
 
-use super::{FIRST_WORK, Storage, is_work, keys};
+use super::{FIRST_WORK, Storage, is_work, keys, persist};
 use crate::browser;
 
 /// A page that is opened this long after the first work belongs to another visit.
@@ -20,7 +20,7 @@ pub fn protect_work() {
     let has_returned = browser::opened_at_us() / 1_000 >= first_ms.saturating_add(VISIT_MS);
     if has_returned && has_work() {
         FIRST_WORK.set(Some(ASKED));
-        browser::ask_to_keep_storage();
+        persist();
     }
 }
 

@@ -14,6 +14,7 @@ struct Browser {
     tab: usize,
     is_full: bool,
     is_local_full: bool,
+    requests_to_persist: u32,
 }
 
 impl Browser {
@@ -65,4 +66,12 @@ pub fn set(storage: Storage, key: &str, value: Option<&str>) -> bool {
 
 pub fn keys(storage: Storage) -> Vec<String> {
     BROWSER.with_borrow_mut(|browser| browser.values(storage).keys().cloned().collect())
+}
+
+pub fn persist() {
+    BROWSER.with_borrow_mut(|browser| browser.requests_to_persist += 1);
+}
+
+pub fn requests_to_persist() -> u32 {
+    BROWSER.with_borrow(|browser| browser.requests_to_persist)
 }

@@ -189,7 +189,7 @@ fn the_browser_is_asked_once_to_keep_the_storage_when_someone_returns_to_their_w
     let requests_after = |tab, later_us, inputs| {
         BROWSER.with_borrow_mut(|browser| browser.opened_at_us += later_us);
         Lab::in_tab(tab, "?preset=three").run(inputs);
-        BROWSER.with_borrow(|browser| browser.requests_to_keep)
+        keep::requests_to_persist()
     };
     assert_eq!(requests_after(0, 0, ""), 0);
     assert_eq!(requests_after(1, DAY_US, "1 c reload"), 0, "the work is new");
