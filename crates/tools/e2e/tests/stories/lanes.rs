@@ -46,7 +46,7 @@ fn a_crash_can_be_dragged_to_another_node_and_moved_by_keys() {
         page.expect_accessible("the lanes with the card of a pin")?;
         page.press(key::ESCAPE)?;
         page.find("#pin-1:focus")?;
-        page.press_holding(key::CONTROL, "zzz")?;
+        page.press_holding(key::CONTROL, "zzzz")?;
         page.wait_until("the first crash", || Ok(page.find("#pin-1")?.label()? == original))?;
         page.expect_no_trouble()
     });
