@@ -66,7 +66,8 @@ impl Activities {
         for kept in &mut self.kept {
             is_stored &= kept.visit.store_run(&kept.run);
         }
-        is_stored & self.now.store_run(&session.save())
+        is_stored &= self.now.store_run(&session.save());
+        is_stored
     }
 
     /// Lets the run on the stage be stored again if another tab has replaced or deleted it. Call this only when the user leaves the

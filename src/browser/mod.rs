@@ -74,7 +74,7 @@ pub use stopwatch::{Stopwatch, timed};
 pub use text_area::{put_before_caret, replace_text, select_in, text_and_caret};
 pub use update::on_outdated;
 pub use words::{english_files, languages, lessons, load_words, missing_language, reload_with, scenarios};
-pub use worker::{WorkFailure, cores, read_log_here, today};
+pub use worker::{WorkFailure, cores, read_log_here};
 
 #[cfg(not(test))]
 pub use {
@@ -104,9 +104,16 @@ pub use simulated::{
     replace_entry, save, tell_result, value_of,
 };
 
-/// The milliseconds since 1970.
+/// The milliseconds since 1970. Unlike [`now_ms`], they can be compared across tabs and visits.
 pub fn wall_clock_ms() -> u64 {
     opened_at_us() / 1_000 + now_ms() as u64
+}
+
+pub const DAY_MS: u64 = 86_400_000;
+
+/// The present day, counted from 1970 (UTC).
+pub fn today() -> u32 {
+    (wall_clock_ms() / DAY_MS) as u32
 }
 
 /// The page's window. Native tests have none, so most adapters do nothing there.

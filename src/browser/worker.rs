@@ -193,11 +193,6 @@ pub fn opened_at_us() -> u64 {
     performance().map_or(0, |clock| (clock.time_origin() * 1000.0) as u64)
 }
 
-/// The present day, counted from 1970 (UTC).
-pub fn today() -> u32 {
-    performance().map_or(0, |clock| ((clock.time_origin() + clock.now()) / 86_400_000.0) as u32)
-}
-
 /// The time since the page was opened, in milliseconds.
 pub fn now_ms() -> f64 {
     performance().map_or(0.0, |clock| clock.now())

@@ -7,7 +7,7 @@ use recraft_session::{Action, Travel};
 use yew::prelude::*;
 
 use crate::activity::{Activities, Kept};
-use crate::browser;
+use crate::browser::{self, DAY_MS};
 use crate::features::inspector::view::parts::folded;
 use crate::msg::{Column, ColumnTab, Msg};
 use crate::page::Page;
@@ -15,8 +15,6 @@ use crate::ui::element::{Element, button, div, span};
 use crate::ui::icon::Icon;
 use crate::ui::notice::REVERSAL;
 use crate::ui::press::{act, icon_button, press};
-
-const DAY_MS: u64 = 86_400_000;
 
 /// `None` if there are no such runs.
 pub(super) fn section(activities: &Activities, on: &Callback<Msg>) -> Option<Element> {
@@ -35,10 +33,12 @@ pub(super) fn section(activities: &Activities, on: &Callback<Msg>) -> Option<Ele
         .on_click(press(on, Msg::DeleteRun(number)));
         div("earlier-run").key(number).child(open.child(Icon::Backward.draw()).child(words)).child(delete)
     };
-    activities.earlier_runs().next()?;
+    let count = activities.earlier_runs().count();
+    if count == 0 {
+        return None;
+    }
     let list = div("earlier-runs").children(activities.earlier_runs().map(one));
-    let count = activities.earlier_runs().count().to_string();
-    Some(folded("earlier-section", t!("Your earlier runs"), Some(count)).child(list))
+    Some(folded("earlier-section", t!("Your earlier runs"), Some(count.to_string())).child(list))
 }
 
 fn id_of(kept: &Kept) -> String {

@@ -281,7 +281,9 @@ fn step_question(cluster: ClusterId, step: StepName, at_us: u64, names: &NodeNam
 }
 
 fn causes(why: &Why, page: &Page) -> Option<Element> {
-    why.causes.first()?;
+    if why.causes.is_empty() {
+        return None;
+    }
     let item = |(index, CheckedCause { at_us, causes }): (usize, &CheckedCause)| {
         let go = button("why-line")
             .id(format!("why-cause-{index}"))
